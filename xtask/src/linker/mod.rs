@@ -6,6 +6,7 @@
 //! the files. A call within a file is direct; a call to another file goes through the table.
 
 mod fold;
+mod padding;
 pub mod plan;
 mod read;
 #[cfg(test)]

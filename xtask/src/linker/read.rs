@@ -7,11 +7,11 @@ use anyhow::{Context, Result, bail, ensure};
 use wasm_encoder::Encode;
 use wasm_encoder::reencode::{Error, Reencode};
 use wasmparser::{
-    ConstExpr, DataKind, ElementItems, ElementKind, ExternalKind, FunctionBody, KnownCustom, Name, Operator, Parser,
-    Payload, TypeRef,
+    ConstExpr, DataKind, ElementItems, ElementKind, ExternalKind, FuncType, FunctionBody, KnownCustom, Name, Operator,
+    Parser, Payload, TypeRef,
 };
 
-use super::{APP, Call, Chunk, Function, FunctionId, Program};
+use super::{APP, Call, Chunk, Function, FunctionId, Program, padding};
 
 /// The name under which the main module exports its first global, the stack pointer.
 pub const STACK: &str = "__wasm_split_shared0";
@@ -42,6 +42,10 @@ impl Program {
             {
                 program.functions[id].name = format!("wrapper of {}", program.name(import));
             }
+        }
+        for function in program.functions.iter().filter(|function| function.is_pinned) {
+            let of = &program.types[function.type_index as usize];
+            ensure!(padding::is_invisible(of), "{} has too many parameters for WebKit: see padding.rs", function.name);
         }
         program.main = main;
         program.fold();
@@ -111,7 +115,8 @@ impl Program {
                 }
                 Payload::StartSection { .. } => bail!("a start function is unexpected"),
                 Payload::CodeSectionEntry(body) => {
-                    reader.read(&body, &mut self.functions[next_body])?;
+                    let function = &mut self.functions[next_body];
+                    reader.read(&body, &self.types[function.type_index as usize], function)?;
                     next_body += 1;
                 }
                 Payload::DataSection(section) => {
@@ -215,10 +220,11 @@ struct BodyReader {
 
 impl BodyReader {
     /// Encodes a body again, which also shortens the numbers that the compiler has padded.
-    fn read(&mut self, body: &FunctionBody, function: &mut Function) -> Result<()> {
+    fn read(&mut self, body: &FunctionBody, of: &FuncType, function: &mut Function) -> Result<()> {
         let Function { code, start, calls, is_pinned, .. } = function;
         *code = self.new_function_with_parsed_locals(body)?.into_raw_body();
         *start = code.len();
+        padding::begin_body(of, code)?;
         // The position and the value of the previous instruction, if it is a constant.
         let mut previous: Option<(usize, i32)> = None;
         for operator in body.get_operators_reader()? {
@@ -253,10 +259,14 @@ impl BodyReader {
                             | Operator::TableFill { .. }
                             | Operator::TableCopy { .. }
                     );
+                    if matches!(operator, Operator::Return) {
+                        padding::push_results(of, code);
+                    }
                     self.instruction(operator)?.encode(code);
                 }
             }
         }
+        padding::end_body(of, code);
         Ok(())
     }
 }

@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use wasm_encoder::{
-    CodeSection, ConstExpr, ElementSection, Elements, Function, FunctionSection, GlobalSection, GlobalType,
+    BlockType, CodeSection, ConstExpr, ElementSection, Elements, Function, FunctionSection, GlobalSection, GlobalType,
     MemorySection, MemoryType, Module, NameMap, NameSection, RefType, TableSection, TableType, TypeSection, ValType,
 };
 
@@ -15,6 +15,14 @@ type Sample = (&'static str, i32, &'static [i32]);
 const MAIN: [Sample; 2] = [("start", 1, &[2, 3]), ("on_click", 2, &[])];
 const RING: [Sample; 5] =
     [("open", 3, &[4, 5]), ("forwards", 0, &[6]), ("twin_a", 4, &[]), ("twin_b", 4, &[]), ("pointed_at", 4, &[])];
+
+fn define_table_memory_and_stack(module: &mut Module) {
+    let table = TableType { element_type: RefType::FUNCREF, minimum: 8, maximum: None, table64: false, shared: false };
+    let memory = MemoryType { minimum: 1, maximum: None, memory64: false, shared: false, page_size_log2: None };
+    let stack = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
+    module.section(TableSection::new().table(table)).section(MemorySection::new().memory(memory));
+    module.section(GlobalSection::new().global(stack, &ConstExpr::i32_const(0)));
+}
 
 /// A module whose functions with the indices `in_table` fill the slots from `first_slot` on.
 fn module(functions: &[Sample], first_slot: i32, in_table: &[u32]) -> Vec<u8> {
@@ -38,12 +46,7 @@ fn module(functions: &[Sample], first_slot: i32, in_table: &[u32]) -> Vec<u8> {
     let mut module = Module::new();
     module.section(&types).section(&list);
     if first_slot == 1 {
-        let table =
-            TableType { element_type: RefType::FUNCREF, minimum: 8, maximum: None, table64: false, shared: false };
-        let memory = MemoryType { minimum: 1, maximum: None, memory64: false, shared: false, page_size_log2: None };
-        let stack = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
-        module.section(TableSection::new().table(table)).section(MemorySection::new().memory(memory));
-        module.section(GlobalSection::new().global(stack, &ConstExpr::i32_const(0)));
+        define_table_memory_and_stack(&mut module);
     }
     module.section(ElementSection::new().active(
         None,
@@ -82,4 +85,28 @@ fn early_files_have_what_runs_and_what_is_new() {
         }
     }
     assert!(Program::read(&unsplit, b"<!doctype html>".into(), &chunks).is_err());
+}
+
+#[test]
+fn no_function_has_seven_more_parameters_than_results() {
+    let (mut types, mut list, mut code) = (TypeSection::new(), FunctionSection::new(), CodeSection::new());
+    types.ty().function([ValType::I32; 10], [ValType::F32]);
+    // The function calls itself, and ends in three ways: by `return`, by a branch, and at its end.
+    let mut body = Function::new([]);
+    let mut steps = body.instructions();
+    for parameter in 0..10 {
+        steps.local_get(parameter);
+    }
+    steps.call(0).local_get(0).br_if(0);
+    steps.local_get(1).if_(BlockType::Empty).f32_const(1.0.into()).return_().end().end();
+    let mut module = Module::new();
+    module.section(&types).section(list.function(0));
+    define_table_memory_and_stack(&mut module);
+    module.section(code.function(&body));
+    let module = module.finish();
+    let program = Program::read(&module, module.clone(), &BTreeMap::new()).unwrap();
+    let written = write::modules(&program, &program.plan_single_file(), Profile::Release).unwrap();
+    let known = wasmparser::validate(&written["app_bg.wasm"]).unwrap();
+    let of = known[known.as_ref().core_type_at_in_module(0)].unwrap_func();
+    assert_eq!((of.params().len(), of.results().len()), (10, 4));
 }

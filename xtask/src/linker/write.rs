@@ -13,7 +13,7 @@ use wasmparser::{ExternalKind, Parser, Payload};
 
 use super::plan::File;
 use super::read::STACK;
-use super::{APP, Call, FunctionId, Program};
+use super::{APP, Call, FunctionId, Program, padding};
 use crate::site::Profile;
 
 /// The script of `parts_loader.js`, and the name under which other modules import the main module's exports.
@@ -80,7 +80,7 @@ impl Writer<'_> {
         let used = self.used_types();
         for (index, of) in (0..).zip(&self.program.types) {
             match used.contains(&index) {
-                true => types.ty().func_type(&RoundtripReencoder.func_type(of.clone())?),
+                true => types.ty().func_type(&RoundtripReencoder.func_type(padding::padded_type(of))?),
                 false => types.ty().function([], []),
             }
         }
@@ -209,25 +209,29 @@ impl Writer<'_> {
         for (at, call) in &function.calls {
             body.extend(&function.code[copied..*at]);
             copied = *at;
-            let mut code = InstructionSink::new(&mut body);
-            let may_be_missing = match call {
-                Call::Direct(callee) if self.indices.contains_key(callee) => {
-                    code.call(self.indices[callee]);
-                    continue;
-                }
-                Call::Direct(callee) => {
-                    code.i32_const(self.slots_of(*callee)[0] as i32);
-                    !self.main.functions.contains(callee)
-                }
-                _ => true,
-            };
-            if may_be_missing && self.file.is_early {
-                code.call(self.imported + 1);
-            }
-            code.call_indirect(0, self.type_of(*call));
+            self.call(*call, InstructionSink::new(&mut body));
+            padding::drop_results(&self.program.types[self.type_of(*call) as usize], &mut body);
         }
         body.extend(&function.code[copied..]);
         body
+    }
+
+    fn call(&self, call: Call, mut code: InstructionSink) {
+        let may_be_missing = match call {
+            Call::Direct(callee) if self.indices.contains_key(&callee) => {
+                code.call(self.indices[&callee]);
+                return;
+            }
+            Call::Direct(callee) => {
+                code.i32_const(self.slots_of(callee)[0] as i32);
+                !self.main.functions.contains(&callee)
+            }
+            _ => true,
+        };
+        if may_be_missing && self.file.is_early {
+            code.call(self.imported + 1);
+        }
+        code.call_indirect(0, self.type_of(call));
     }
 
     fn elements(&self) -> ElementSection {
