@@ -1,8 +1,8 @@
 //! The element of a picture: two stacked canvases, which are resized with their frame.
 
+use super::browser;
 use super::painter::Painter;
 use super::ui::{El, div, el, keep, p};
-use super::{browser, frame};
 use gloo_timers::callback::Timeout;
 use std::any::Any;
 use std::rc::Rc;
@@ -86,15 +86,9 @@ impl Picture {
             let report_size: Rc<dyn Fn()> = Rc::new(move || {
                 let height = if fit == Fit::Place { watched.offset_height() } else { 0 };
                 let (width, height) = (watched.offset_width() as f32, height as f32);
-                match frame::embedded() {
-                    // In an embedded figure, painting inside the `ResizeObserver` callback would change the height
-                    // reported to the host page again, so defer it.
-                    true => {
-                        let resized = resized.clone();
-                        browser::after_ms(0, move || resized(width, height));
-                    }
-                    false => resized(width, height),
-                }
+                // Painting one picture can resize another, which is an error within a `ResizeObserver` callback.
+                let resized = resized.clone();
+                browser::after_ms(0, move || resized(width, height));
             });
             let again = report_size.clone();
             let closure = Closure::<dyn Fn()>::new(move || report_size());

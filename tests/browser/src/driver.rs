@@ -161,7 +161,8 @@ impl Driver {
 
     fn send(&self, method: &str, path: &str, body: Option<&Value>) -> Result<Value> {
         let url = format!("{}{path}", self.base);
-        let patience = (path == "/session" && self.browser == Browser::Webkit).then_some(PATIENCE);
+        // WebKit's driver may never answer. Scripts have a limit of their own.
+        let patience = (self.browser == Browser::Webkit && !path.ends_with("execute/sync")).then_some(PATIENCE);
         let response = match (method, body) {
             ("POST", body) => {
                 self.agent.post(&url).config().timeout_global(patience).build().send_json(body.unwrap_or(&json!({})))

@@ -22,7 +22,7 @@ pub struct Shared {
     /// The site's origin, which is added to the pages' security policy, as in a build with `--url`.
     policy_origin: Arc<Mutex<String>>,
     reports: Arc<Mutex<Vec<Report>>>,
-    /// Whether the real service worker is served. Otherwise it is empty, so that not every test stores the whole app.
+    /// Whether the real service worker is served. Otherwise a stand-in keeps tests from storing the whole app.
     works_offline: Arc<AtomicBool>,
 }
 
@@ -68,7 +68,8 @@ impl Shared {
                 return Some(("text/javascript; charset=utf-8", lock(&shared.first).clone()));
             }
             if path == "service-worker.js" && !shared.works_offline.load(Ordering::Relaxed) {
-                return Some(("text/javascript; charset=utf-8", String::new()));
+                // WebKit would take an empty script for a new version at every visit.
+                return Some(("text/javascript; charset=utf-8", "// This worker stores nothing.".into()));
             }
             if let Some((kind, text)) = path.strip_prefix("recorded/").and_then(|report| report.split_once('/')) {
                 let text = String::from_utf8_lossy(&URL_SAFE.decode(text).unwrap_or_default()).into_owned();

@@ -340,6 +340,8 @@ fn a_slide_deck_keeps_its_keys(page: &mut Page) -> Result<()> {
     }
     page.goto(&host.server.url())?;
     page.wait_until("window.Reveal && Reveal.isReady()")?;
+    // Firefox's driver sends no keys to this page before a click.
+    page.click("h2")?;
     page.key("ArrowRight")?;
     page.wait_until("Reveal.getIndices().h === 1")?;
     equal("first", state(page, "#a")?["step"].clone(), json!(2))?;
@@ -451,7 +453,7 @@ fn steps_are_chosen_in_share(page: &mut Page) -> Result<()> {
 fn only_the_chosen_controls_are_shown(page: &mut Page) -> Result<()> {
     let has = |page: &Page, query: &str| -> Result<Vec<u64>> {
         page.goto(&format!("{}?embed{query}#/hash-ring", page.url()))?;
-        page.wait_for(".stage-card")?;
+        page.wait_for(if query.contains("actions") { ".actions" } else { ".stage-card" })?;
         [".caption", ".transport", ".transport .play", ".scrub", ".actions", ".credit", "header, footer, .claim"]
             .iter()
             .map(|css| page.count(css))
