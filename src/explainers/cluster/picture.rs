@@ -132,7 +132,7 @@ pub fn draw_card(layer: &mut Layer, picture: &Picture, id: NodeId, Area { x, y, 
     let (fill, stroke) = (Some(Token::Card.into()), Some(look.edge(lit == Some(node(id)))));
     layer.add_hit(Shape::Rect { x, y, w, h, r: 9.0, fill, stroke }, &picture.hit(id));
     let (name, first, ink) = (picture.name(id), y + 5.0 + name_size * 0.8, ink_for(Token::Ink, look.weight()));
-    let (room, padding) = (w - measure_text(&name, name_size, 700) - 20.0, if w < 5.0 * size { 4.0 } else { 9.0 });
+    let (room, padding) = (w - measure_text(&name, name_size, 700) - 20.0, if w < 6.5 * size { 4.0 } else { 9.0 });
     write(layer, (x + padding, first), name_size, 700, Anchor::Start, ink, name);
     // The status stands beside the name. A fault, and a coloured status that does not fit there, take the first lines.
     let status = look.is_up.then_some((look.status.word, look.status.hue));
@@ -143,7 +143,8 @@ pub fn draw_card(layer: &mut Layer, picture: &Picture, id: NodeId, Area { x, y, 
         let word = truncate(word.into(), room, size);
         write(layer, (x + w - 9.0, first), size, 600, Anchor::End, hue.unwrap_or(Token::Soft).into(), word);
     }
-    let line_width = w - padding - 1.0;
+    // `truncate` measures bold text, and these lines are narrower than that.
+    let line_width = w - padding + 3.0;
     let coloured = [below, beside.filter(|_| !fits)].into_iter().flatten().filter_map(|(text, hue)| {
         // In a narrow card, “5× slower” becomes “slower”.
         let word = text.split(' ').find(|word| word.starts_with(|letter: char| letter.is_ascii_alphabetic()));

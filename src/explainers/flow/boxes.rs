@@ -30,13 +30,20 @@ impl Placed<'_> {
 }
 
 fn layout<'a>(columns: &'a [Vec<Block>], body: Area, size: f32) -> Vec<Vec<Placed<'a>>> {
-    let box_width = |column: &[Block]| match column.first().map(|block| block.place) {
-        Some(Place::Station(_)) => 1.7,
-        Some(Place::Clients) if body.w < 36.0 * size && columns.len() > 2 => 0.0,
-        _ => 1.2,
+    // Widths in proportion to each other. With four columns, queues and gaps shrink, so that the boxes keep their texts.
+    let is_narrow = body.w < 36.0 * size;
+    let (station, other, queue, gap) = match (columns.len() > 3, is_narrow) {
+        (false, false) => (1.7, 1.2, 1.4, 0.7),
+        (false, true) => (1.7, 1.2, 1.4, 0.35),
+        (true, false) => (1.9, 1.35, 1.2, 0.5),
+        (true, true) => (1.4, 1.6, 0.8, 0.2),
     };
-    let queue_width = |column: &[Block]| if column.iter().any(|block| block.queue.is_some()) { 1.4 } else { 0.0 };
-    let gap = if body.w < 36.0 * size { 0.35 } else { 0.7 };
+    let box_width = |column: &[Block]| match column.first().map(|block| block.place) {
+        Some(Place::Station(_)) => station,
+        Some(Place::Clients) if is_narrow && columns.len() > 2 => 0.0,
+        _ => other,
+    };
+    let queue_width = |column: &[Block]| if column.iter().any(|block| block.queue.is_some()) { queue } else { 0.0 };
     let unit = body.w / (columns.iter().map(|it| box_width(it) + queue_width(it) + gap).sum::<f32>() - gap);
     let mut left = body.x;
     let place = |column: &'a Vec<Block>| {
