@@ -1,6 +1,6 @@
 //! The sheet of the scale-out explainer, compared with plain arithmetic.
 
-use super::runs::{broken, figure};
+use super::runs::{broken, figure, run};
 use moving_parts::explainers::scale_out::stages::STAGES;
 use moving_parts::explainers::scale_out::{ScaleOut, Settings, World};
 use moving_parts::explainers::{Explainer, Knobs};
@@ -46,6 +46,13 @@ fn a_failure_hurts_until_its_part_is_built() {
             !broken(&format!("scale-out?users=20000&do=0s:add({part});1s:crash({failure})")).contains(&"available")
         );
     }
+}
+
+#[test]
+fn a_system_that_is_down_shows_no_load() {
+    let readouts = run("scale-out?users=20000&do=1s:crash(web)").readouts();
+    let missing: Vec<&str> = readouts.iter().filter(|one| one.value.is_none()).map(|one| one.key).collect();
+    assert_eq!(missing, ["web", "database", "reads", "link"]);
 }
 
 proptest! {
