@@ -22,6 +22,10 @@ mod latency;
 mod laws;
 mod limiting;
 mod own;
+// The native program's only module with tests. Testing the program itself would compile the library once more.
+#[allow(dead_code)]
+#[path = "../src/native/pages.rs"]
+mod pages;
 mod pastes;
 mod pbs;
 mod placement;

@@ -49,8 +49,7 @@ impl Test {
             for package in ["xtask", "static-server", "browser-tests"] {
                 cargo_with_clippy(&["test", "--quiet", "--profile", "xtask", "--package", package])?;
             }
-            let native = ["--package", "moving-parts", "--no-default-features", "--bins"];
-            cargo_with_clippy(&[&["test", "--quiet", "--profile", "xtask"], &native[..]].concat())
+            Ok(())
         })?;
         steps.run("the rest of the release build", || build.finish())?;
         // The tests compile with clippy, but the page does not. Clippy runs in release mode, because the build has compiled
