@@ -35,7 +35,7 @@ struct Times {
 fn access_log(line: &str) -> Option<(f64, &str)> {
     const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
     let (before, stamp) = line.split_once('[')?;
-    let [day, month, year, time] = stamp.split([' ', ']']).next()?.splitn(4, ['/', ':']).collect::<Vec<_>>()[..] else {
+    let [day, month, year, time] = stamp.split(']').next()?.splitn(4, ['/', ':']).collect::<Vec<_>>()[..] else {
         return None;
     };
     let month = MONTHS.iter().position(|name| name.eq_ignore_ascii_case(month))? + 1;

@@ -46,13 +46,14 @@ fn number(text: &str) -> Option<Time> {
 pub fn date(text: &str) -> Option<Time> {
     let text = text.trim().trim_end_matches('Z');
     let (day, time) = text.split_once(['T', ' ']).map_or((None, text), |(day, time)| (Some(day), time));
-    // An offset from UTC is ignored, because it is the same in the whole file.
-    let time = time.split(['+', '-', ' ']).next().unwrap_or_default().replace(',', ".");
+    let (time, zone) = time.split_at(time.find(['+', '-', ' ']).unwrap_or(time.len()));
+    let time = time.replace(',', ".");
     let mut parts = time.split(':');
     let (hour, minute, second) = (parts.next()?, parts.next()?, parts.next()?);
     let hours: i64 = hour.parse().ok().filter(|hour| (0..24).contains(hour))?;
     let minutes: i64 = minute.parse().ok().filter(|minute| (0..60).contains(minute))?;
     let seconds = decimal::parse(second).filter(|second| (0.0..61.0).contains(second))?;
+    let ahead = day.and(minutes_ahead(zone)).unwrap_or(0);
     let days = match day {
         None => 0,
         Some(day) => {
@@ -65,7 +66,20 @@ pub fn date(text: &str) -> Option<Time> {
             fits.then_some(days)?
         }
     };
-    Some(Time::Real(((days * 24 + hours) * 60 + minutes) as f64 * 60.0 + seconds))
+    Some(Time::Real(((days * 24 + hours) * 60 + minutes - ahead) as f64 * 60.0 + seconds))
+}
+
+/// Parses an offset from UTC: `+02:00`, `-0530` or `+02`. Clients in different time zones may write to one history.
+fn minutes_ahead(zone: &str) -> Option<i64> {
+    let (sign, digits) = zone.split_whitespace().next()?.split_at_checked(1)?;
+    let (hours, minutes) = digits.split_at_checked(2)?;
+    let minutes = if minutes.is_empty() { 0 } else { minutes.trim_start_matches(':').parse::<u8>().ok()? };
+    let ahead = i64::from(hours.parse::<u8>().ok()?) * 60 + i64::from(minutes);
+    match sign {
+        "+" => Some(ahead),
+        "-" => Some(-ahead),
+        _ => None,
+    }
 }
 
 #[cfg(test)]
@@ -81,7 +95,9 @@ mod tests {
             ("1970-01-01T00:00:00Z", Time::Real(0.0)),
             ("2024-05-01T10:00:00.25Z", Time::Real(1_714_557_600.25)),
             ("2024-05-01 10:00:00,25", Time::Real(1_714_557_600.25)),
-            ("2000-02-29T00:00:01+02:00", Time::Real(951_782_401.0)),
+            ("2000-02-29T02:00:01+02:00", Time::Real(951_782_401.0)),
+            ("2000-02-28 18:30:01 -0530 XST", Time::Real(951_782_401.0)),
+            ("2000-02-29 00:00:01 UTC", Time::Real(951_782_401.0)),
             ("10:00:01", Time::Real(36_001.0)),
         ] {
             assert_eq!(at(text), Some(time), "{text}");
