@@ -112,7 +112,7 @@ pub trait Player {
     fn takes_data(&self) -> bool;
     /// Applies data that the user pasted or dropped. Returns complaints about any unusable parts.
     fn adopt(&mut self, imported: Imported) -> Vec<Complaint>;
-    /// A message that names the user data too large for a link. `None` if everything fits.
+    /// A message saying which of the user's data is too large for a link. `None` if everything fits.
     fn left_out(&self) -> Option<String>;
     fn own_data(&self) -> bool;
 

@@ -84,7 +84,7 @@ fn pressed(page: PageState, event: &KeyboardEvent) -> bool {
         return false;
     }
     if page.layout.presenting.get_untracked() {
-        // In a presentation, the `class` module handles the keys, which match what slide clickers send.
+        // In a presentation, the `class` module handles all key presses.
         return false;
     }
     let tag = browser::active_tag();

@@ -16,8 +16,8 @@ const MAX_RESULTS: usize = 400;
 const MAX_ERRORS: usize = 3;
 /// If a result has more characters than this, the column of results becomes wider.
 const WIDE_RESULT: usize = 20;
-/// The line lengths above which a line may wrap (on a wide page, then on a narrow one), and the CSS classes for such
-/// lines. They need a class because browsers can only skip the layout of rows with a known height.
+/// Pairs of a length and a CSS class, for wide and for narrow pages. A longer line may wrap, so its height is unknown.
+/// The class tells the browser not to skip that line's layout.
 const LONG_LINES: [(usize, &str); 2] = [(55, " long longer"), (27, " long")];
 
 pub fn pad(page: PageState) -> Vec<El> {

@@ -124,10 +124,10 @@ fn queries(world: &World, stretches: &[Stretch]) -> Chart {
     let params = world.params();
     let most = world.db.slots as f64 * 1_000.0 / params.db.max(1) as f64;
     let what = match world.nodes.is_empty() {
-        true => "finished operations",
-        false => "finished operations and, for comparison, all reads",
+        true => "operations that the database finished",
+        false => "operations that the database finished, beside all reads of the clients",
     };
-    let note = format!("{what}; the database can do {} per second", grouped(most as i64));
+    let note = format!("{what}. The database can do {} per second", grouped(most as i64));
     chart("queries", "Database operations per second", note, axis("/s"), series)
 }
 

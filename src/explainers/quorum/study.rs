@@ -138,7 +138,7 @@ impl Study for Staleness {
             _ if self.done == 0 => "from many simulated writes and reads with the chosen delays".into(),
             true => "R + W > N: every read sees the write, whatever the delays. Dashed: with a smaller R or W".into(),
             false => format!(
-                "{}% at once; 99.9% of reads take up to {} ms between nodes, of writes {} ms; {} trials",
+                "A read right after the acknowledgement sees the write in {}% of the cases. Between nodes, 99.9% of reads take at most {} ms, and 99.9% of writes at most {} ms. From {} trials",
                 percent(own[0]),
                 fixed(own[TIMES + 1], 1),
                 fixed(own[TIMES + 2], 1),
@@ -327,7 +327,7 @@ impl Study for Grid {
             key: "grid",
             title: "The same run with every R and W".into(),
             note: format!(
-                "in each cell: stale reads; 99th percentile of reads / writes; operations that succeeded. {} s with {} random operations/s per client",
+                "Each cell has the stale reads, the p99 latency (read / write) and the successful operations. Each run lasts {} s, at {} operations/s per client",
                 fixed(self.params.span as f64 / 1_000.0, 1),
                 self.params.load
             ),

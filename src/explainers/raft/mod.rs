@@ -47,7 +47,7 @@ crate::cluster_knobs! {
         check_quorum: "check-quorum", "Check quorum", Kind::OFF_ON, 0,
             "A leader steps down if it cannot reach a majority. Servers that still hear from their leader ignore requests for votes.";
         reads: "reads", "Reads are answered", Kind::Choice(READ_RULES), 0,
-            "How a leader makes sure that it still leads before it answers a read. A lease is a time in which no other leader can be elected; it turns “Check quorum” on.";
+            "How a leader makes sure that it still leads before it answers a read. With a lease, it relies on a period in which no other leader can be elected. Choosing a lease also turns on “Check quorum”.";
         retry: "retry", "Clients try again after", Kind::linear(0, 2_000, "ms"), 0,
             "How long a client waits for the answer to a write before it sends the value again, in ms. 0: it never does.";
         once: "once", "Repeated values", Kind::Choice(REPEATS), 0,

@@ -66,8 +66,8 @@ pub enum Timer {
     Heartbeat,
     Flush,
     Replay,
-    /// The semi-synchronous timeout: the leader falls back to asynchronous replication unless this many log entries
-    /// have been acknowledged.
+    /// The semi-synchronous timer, with a number of log entries. If fewer are acknowledged when it fires, the leader
+    /// falls back to asynchronous replication.
     Fallback(Epoch, usize),
     Failover(failover::Timer),
 }

@@ -31,7 +31,7 @@ const SERVERS: Lesson = Lesson {
         },
         step(
             "The database moves out",
-            "One machine can no longer serve all 20,000 users. So the [database](part-11) gets a machine of its own, the primary, and the load on the web server falls to {web}. Now the two can be scaled separately. But the site needs both of them to be running.",
+            "One machine can no longer serve all 20,000 users. So the [database](part-11) gets a machine of its own, the primary. The web server now needs only {web} of its capacity. The two can be scaled separately. But the site needs both of them to be running.",
             "users=10000&growth=manual&do=0s:users(20000);1s:add(database)",
             3.0,
         ),
@@ -95,7 +95,7 @@ const READS: Lesson = Lesson {
         },
         step(
             "Read replicas",
-            "A [read replica](part-13) is a copy of the database that answers reads. The original, called the primary, still takes all writes. With two replicas, the load on each machine falls to {database}, but a replica may return data that is slightly out of date.",
+            "A [read replica](part-13) is a copy of the database that answers reads. The original, called the primary, still takes all writes. With two replicas, each machine needs only {database} of its capacity. But a replica may return data that is slightly out of date.",
             "users=50000&growth=manual&do=0s:users(200000);1s:add(replicas)",
             3.0,
         ),
@@ -221,7 +221,7 @@ const WRITES: Lesson = Lesson {
         },
         step(
             "Split by function",
-            "One database can no longer take all the writes. So features such as accounts and messages get [separate databases](part-14), and the load on each falls to {database}. The price: a query or a transaction can no longer simply span two features.",
+            "One database can no longer take all the writes. So features such as accounts and messages get [separate databases](part-14), and each needs only {database} of its capacity. The price: a query or a transaction can no longer simply span two features.",
             "users=5000000&growth=manual&do=0s:users(10000000);1s:add(functions)",
             3.0,
         ),

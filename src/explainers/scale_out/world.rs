@@ -140,7 +140,7 @@ impl World {
             _ => None,
         };
         match needed.filter(|needed| !self.system.has(needed.adds)) {
-            Some(needed) => Err(format!("the system needs {} first: add({})", needed.name, needed.key)),
+            Some(needed) => Err(format!("this part needs another one; use add({}) first", needed.key)),
             None => Ok(()),
         }
     }

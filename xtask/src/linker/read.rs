@@ -212,8 +212,9 @@ impl Labels {
 
 #[derive(Default)]
 struct BodyReader {
-    /// The id of the chunk's first function, and the program's index for each of the chunk's types.
+    /// The id of the chunk's first function.
     first: FunctionId,
+    /// Maps the chunk's type indices to those of the linked program.
     types: Vec<u32>,
     block_types: BTreeSet<u32>,
 }

@@ -292,12 +292,12 @@ impl Nodetool {
             && !self.tokens.contains(&xxh64(&highest.to_le_bytes(), 0))
         {
             return Some(format!(
-                "The ring is incomplete: its highest token, {highest}, belongs to no node of the paste, so rows are missing"
+                "The ring is incomplete: its highest token, {highest}, belongs to none of the pasted nodes, so rows are missing"
             ));
         }
         let may_tell = self.centre.is_none() && !self.has_errors;
         let sum = self.owned_in_all().filter(|sum| may_tell && *sum > 0.0 && *sum < 98.0)?;
-        let who = if self.nodes.len() == 1 { "the node of the paste owns" } else { "the nodes of the paste own" };
+        let who = if self.nodes.len() == 1 { "the pasted node owns" } else { "the pasted nodes own" };
         Some(format!(
             "The ring is incomplete: {who} only {}% of all tokens. Paste all lines that nodetool printed",
             whole_percent(sum / 100.0)
@@ -475,7 +475,7 @@ impl Parse for Nodetool {
         }
         if is_random {
             sentences.push(
-                "These are tokens of RandomPartitioner: the ring is drawn as it is, but this page hashes keys with Murmur3, so a key may be on another node than in your cluster"
+                "These tokens come from RandomPartitioner. The ring is drawn correctly, but this page hashes keys with Murmur3, so a key may be on another node than in your cluster"
                     .into(),
             );
         }

@@ -164,7 +164,7 @@ pub const IDLE: Lesson = Lesson {
             fact: Fact::Named("idle", "of 5 consumers have nothing to read"),
             ..step(
                 "A reader leaves",
-                "After C1 leaves, {idle} of the five remaining members has nothing to read. Only {least} partition needed a new reader, but all {moved} got one, because the range assignor starts from scratch. Idle consumers have a cost: every such reassignment (a rebalance) waits for them, too.",
+                "After C1 leaves, {idle} of the five remaining members has nothing to read. Only C1’s partition had to move, but all {moved} partitions changed readers: the default rule, the range assignor, deals them all out again. Idle consumers have a cost: every such reassignment (a rebalance) waits for them, too.",
                 "partitions=4&consumers=6&keys=200&do=1s:leave(1)&t=0.9",
                 6.0,
             )

@@ -118,7 +118,7 @@ pub const MODERN: Lesson = Lesson {
             fact: LONGEST,
             ..step(
                 "A slow member under KIP-848",
-                "The longest time without a reader is {longest}. The new member, C4, gets one of C2’s partitions soon after C2 has finished its slow batch. No other partition waits for C2, because with KIP-848 members do not have to join again.",
+                "C2 keeps its partitions until its slow record is done. Then it gives one up, and the new member, C4, takes it {longest} later. No other partition waits for C2, because with KIP-848 members do not have to join again.",
                 "assignor=uniform&do=2s:slow(2,20);4s:join&t=3.5",
                 36.0,
             )

@@ -139,7 +139,7 @@ pub const STOP: Lesson = Lesson {
             fact: Fact::Named("unread", "without a reader, added up over all partitions"),
             ..step(
                 "The price of one join",
-                "Six consumers read sixty partitions, and a seventh consumer joins. Only {least} partitions need another reader, but {moved} get one, and all {stopped} have no reader for up to {longest}. Added up over all partitions, that is {unread}. In a group with six partitions and three consumers, the sum is only 2 s. So the price of an eager rebalance grows with the group.",
+                "Six consumers read sixty partitions, and a seventh consumer joins. Only {least} partitions have to move, but {moved} do. During the rebalance, all {stopped} go unread for up to {longest}. Added up over all partitions, that is {unread}. In a group with six partitions and three consumers, the sum is only 2 s. So the price of an eager rebalance grows with the group.",
                 "partitions=60&consumers=6&rate=60&do=2s:join&t=1.5",
                 12.0,
             )
@@ -296,7 +296,7 @@ pub const CRASH: Lesson = Lesson {
             parts: &["coordinator"],
             ..step(
                 "The commit of a zombie",
-                "A garbage collection stops C2 for 15 s, and the group goes on without it. When C2 wakes up, it is a zombie: it acts as a member, but its member id is no longer valid. So the group’s coordinator refuses its heartbeat and its commit (UNKNOWN_MEMBER_ID). That protects the group’s offsets, but does not undo what C2 has done outside of Kafka. Then C2 joins again.",
+                "A garbage collection stops C2 for 15 s. The session timeout here is 6 s, so the group goes on without C2. When C2 wakes up, it is a zombie: it acts as a member, but its member id is no longer valid. So the group’s coordinator refuses its heartbeat and its commit (UNKNOWN_MEMBER_ID). That protects the group’s offsets, but does not undo what C2 has done outside of Kafka. Then C2 joins again.",
                 "session=6&heartbeat=2&do=5s:hang(2,15)&t=19",
                 30.0,
             )

@@ -74,7 +74,7 @@ pub const FASTEST: Lesson = Lesson {
             fact: Fact::Named("read-took", "until client 2 has its answer"),
             ..step(
                 "W = 1, R = 1",
-                "Key x is stored on A, B and C. With W = 1, a write is done at the first acknowledgement. With R = 1, a read is done at the first answer. Every request still goes to all three replicas, but the client waits for only one of them.",
+                "Key x is stored on A, B and C. With W = 1, a write is done at the first acknowledgement. With R = 1, a read is done at the first answer. As in Dynamo, every request still goes to all three replicas, but the client waits for only one of them.",
                 "w=1&r=1&do=1ms:write(1,x);40ms:read(2,x)",
                 80,
             )
@@ -129,7 +129,7 @@ pub const FASTEST: Lesson = Lesson {
             fact: Fact::Named("stale", "of the reads are stale"),
             ..step(
                 "Solid-state disks",
-                "Now {stale} of the reads are stale. A read can overtake a write only if some messages are much slower than others. With solid-state disks, very few messages are that slow.",
+                "Now {stale} of the reads are stale. A read can overtake a write only if some messages are slower than others. With solid-state disks, the differences are small.",
                 "w=1&r=1&delay=lnkd-ssd&load=60&span=2000",
                 2_100,
             )

@@ -58,7 +58,7 @@ pub const RETURN: Lesson = Lesson {
             fact: Fact::Named("leader", "leads now"),
             ..step(
                 "What pre-vote does not stop",
-                "With pre-vote, a server asks whether it could win before it starts an election. Here the election timer of [C](node-3) fires although leader B is healthy. C’s log is up to date, so A and B say yes, and C replaces B. The setting “Check quorum” prevents this: with it, servers ignore requests for votes while they still hear from their leader.",
+                "With pre-vote, a server asks whether it could win before it starts an election. Here the election timer of [C](node-3) fires although leader B is healthy. C’s log is up to date, so in etcd’s Raft, A and B say yes, and C replaces B. The setting “Check quorum” prevents this: with it, servers ignore requests for votes while they still hear from their leader.",
                 "pre-vote=on&do=412ms:elect(3)&t=411ms",
                 0.48,
             )
