@@ -117,7 +117,7 @@ fn node_lines(
     if world.replicas(key).contains(&id) {
         let held = node.store.get(usize::from(key)).map_or(&[][..], |held| held);
         let word = freshness(held, &world.watch.newest_acked(key));
-        let word = if word == "not acknowledged" && !fits(word) { "unacked" } else { word };
+        let word = if word == "write not done" && !fits(word) { "not done" } else { word };
         if all.is_empty() || word != FRESH {
             all.push(NodeLine::new(word, Token::Soft, 400));
         }
@@ -398,7 +398,7 @@ const FRESH: &str = "up to date";
 /// A short label, such as “up to date”, that compares a replica's versions with the newest acknowledged versions.
 fn freshness(held: &[Version], newest_acked: &[Version]) -> &'static str {
     if held.iter().any(|version| version_age(version, newest_acked) == VersionAge::Ahead) {
-        "not acknowledged"
+        "write not done"
     } else if newest_acked.is_empty() {
         "empty"
     } else if newest_acked.iter().all(|known| covers(held, known)) {
