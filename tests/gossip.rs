@@ -1,7 +1,7 @@
 //! Compares the gossip explainer's SWIM simulation with distributions recorded from the crate `foca`. A protocol period
 //! is one second. `SWIM_RUNS=2000` does more runs, with a tighter tolerance.
 
-use super::runs::{broken, figure, vectors};
+use super::runs::{broken, figure, run, vectors};
 use moving_parts::explainers::Knobs;
 use moving_parts::explainers::gossip::member::Detector;
 use moving_parts::explainers::gossip::{Action, Settings, World};
@@ -189,4 +189,14 @@ fn halves_meet_again_only_if_they_contact_the_dead() {
         };
         assert_eq!((listed(0), listed(5)), (3.0, 8.0), "{method}");
     }
+}
+
+#[test]
+fn a_false_alarm_has_no_detection_time() {
+    let detection = |action: &str| {
+        let readouts = run(&format!("gossip?nodes=8&method=counters&do=1s:{action}")).readouts();
+        readouts.into_iter().find(|readout| readout.key == "declared").and_then(|readout| readout.value)
+    };
+    assert!(detection("crash(3)").is_some());
+    assert_eq!(detection("cut(123)"), None);
 }

@@ -30,7 +30,8 @@ pub fn readouts(world: &World) -> Vec<Readout> {
         Readout::number("rounds", spread.map(seconds), 1, "", &format!("rounds from one node to all; log₂ n is {log}")),
         Readout::seconds(
             "declared",
-            story.declared,
+            // A false alarm has no crash from which to measure.
+            story.declared.filter(|_| !world.is_up(story.subject)),
             &format!("until the node was declared dead; theory: about {theory} s"),
         ),
         Readout::number("load", load, 1, "", &format!("messages per node and second; all to all: {others}")),
