@@ -118,7 +118,10 @@ impl<'a> Page<'a> {
     }
 
     pub fn reload(&self) -> Result<()> {
-        self.session.post("refresh", &json!({})).map(drop)
+        self.run("window.isBeforeReload = true", &[])?;
+        self.session.post("refresh", &json!({}))?;
+        // WebKit's driver may answer while the old page is still there.
+        self.wait_until("!window.isBeforeReload")
     }
 
     /// The value of a JavaScript expression. If it is a promise, waits for the result.
