@@ -4,6 +4,7 @@ mod bad_inputs;
 mod balancing;
 mod cache_import;
 mod caching;
+mod digests;
 mod estimate;
 mod flow;
 mod front;

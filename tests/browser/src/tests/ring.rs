@@ -35,17 +35,18 @@ const CAPTION: &str = ".caption";
 fn runs_equal_native_ones(page: &mut Page) -> Result<()> {
     page.open("")?;
     page.wait_until("!!window.movingParts")?;
-    let links = moving_parts::explainers::proof::links();
+    // A pure test keeps this file equal to the native digests. This program is not optimised, and would take minutes.
+    let recorded = include_str!("../../../digests.txt").lines().filter_map(|line| line.rsplit_once(' '));
+    let (links, native): (Vec<&str>, Vec<&str>) = recorded.unzip();
     ensure!(links.len() > 100, "only {} links", links.len());
-    for some in links.chunks(10) {
+    for (some, native) in links.chunks(10).zip(native.chunks(10)) {
         let digests =
             "const all = []; for (const link of arguments[0]) all.push(await movingParts.digest(link)); return all";
         let digests = page.run(&format!("return (async () => {{ {digests} }})()"), &[json!(some)])?;
         let digests: Vec<String> = serde_json::from_value(digests)?;
         equal("digests", digests.len(), some.len())?;
-        for (link, in_browser) in some.iter().zip(digests) {
-            let native = format!("{:016x}", moving_parts::explainers::proof::digest_of(link));
-            equal(link, in_browser, native)?;
+        for ((link, native), in_browser) in some.iter().zip(native).zip(&digests) {
+            equal(link, in_browser.as_str(), native)?;
         }
     }
     page.assert_clean()
