@@ -138,7 +138,7 @@ impl Study for Staleness {
             _ if self.done == 0 => "from many simulated writes and reads with the chosen delays".into(),
             true => "R + W > N: every read sees the write, whatever the delays. Dashed: with a smaller R or W".into(),
             false => format!(
-                "A read right after the acknowledgement sees the write in {}% of the cases. Between nodes, 99.9% of reads take at most {} ms, and 99.9% of writes at most {} ms. From {} trials",
+                "{}% of immediate reads see the write. The p99.9 delay between nodes is {} ms for reads and {} ms for writes. From {} trials",
                 percent(own[0]),
                 fixed(own[TIMES + 1], 1),
                 fixed(own[TIMES + 2], 1),
