@@ -182,7 +182,7 @@ impl MessagePainter<'_> {
             placed.push(((*weight, *op, message), spot, aside));
         }
         if crowded {
-            self.draw_result(&mut layer);
+            taken.extend(self.draw_result(&mut layer));
             self.base.boxes(&mut layer);
         }
         placed.retain(|(seen, ..)| seen.0 == Weight::Strong || seen.0 == Weight::Plain && !self.is_random(seen.2));

@@ -136,6 +136,17 @@ proptest! {
 
 /// Beside the time axis, there must be room for its longest label, such as “2,000 ms”.
 #[test]
+fn labels_avoid_the_result_in_a_crowded_picture() {
+    let query = "nodes=6&n=6&delay=wan&loss=24&load=47&span=256&seed=10426396652461423417&do=0.0025s:read(1,x)";
+    let mut player = open(query);
+    let end = player.end();
+    for at in [end / 3, 144_094, end] {
+        player.seek(at);
+        inside(&player.scene(&View::sized(360.0, 640.0))).expect("no label on another");
+    }
+}
+
+#[test]
 fn an_axis_has_room_for_its_words() {
     for (timeout, longest) in [(150, "150 ms"), (1_000, "1,000 ms"), (2_000, "2,000 ms")] {
         let mut player = open(&format!("timeout={timeout}&suspect=0&w=3&do=1ms:crash(2);2ms:crash(3);3ms:write(1,x)"));
