@@ -1,4 +1,5 @@
-//! Samples request latencies: all at once when a link is opened, or in small batches (slices) while the user types.
+//! Samples request latencies: all at once when a result is first needed, or in small batches (slices) while the user
+//! types.
 
 use crate::models::latency::path::Path;
 use crate::models::latency::sample::{Outcome, Requests, Sampler, request_count};
@@ -24,6 +25,8 @@ pub struct RequestSamples {
     slice: usize,
     /// Whether some requests are not sampled yet.
     more: Cell<bool>,
+    /// Whether results must come from all requests, and not from those that are sampled so far.
+    needs_all: Cell<bool>,
     /// The cached result of the method `outcome`. `None`: it has not been computed since the latest slice was sampled.
     outcome: RefCell<Option<Rc<Outcome>>>,
     /// The cached result of the method `hundred`. `None`: it has not been computed since the latest slice was sampled.
@@ -38,7 +41,7 @@ impl RequestSamples {
         let (sampler, more) = (RefCell::new(sampler), Cell::new(more));
         let (path, slice) = (path.clone(), slice.max(1));
         let (outcome, hundred) = (RefCell::default(), RefCell::default());
-        RequestSamples { text, path, seed, sampler, slice, more, outcome, hundred }
+        RequestSamples { text, path, seed, sampler, slice, more, needs_all: Cell::new(false), outcome, hundred }
     }
 
     /// Whether the samples belong to the request that `text` describes, and to the seed `seed`.
@@ -46,8 +49,12 @@ impl RequestSamples {
         (&*self.text, self.seed) == (text, seed)
     }
 
-    /// Samples the next batch of requests. Returns `false` if sampling was already complete.
-    pub fn sample_slice(&self) -> bool {
+    /// Samples the next batch of requests. Returns `false` if that cannot change the results any more.
+    pub fn refine(&self) -> bool {
+        !self.needs_all.get() && self.sample_slice()
+    }
+
+    fn sample_slice(&self) -> bool {
         let more = self.more.get();
         if more {
             let mut sampler = self.sampler.borrow_mut();
@@ -59,18 +66,23 @@ impl RequestSamples {
         more
     }
 
-    /// Samples all requests that are left.
-    pub fn finish(&self) {
-        while self.sample_slice() {}
+    /// From now on, results come from all requests. Those that are left are sampled when a result is needed.
+    pub fn use_all(&self) {
+        self.needs_all.set(true);
     }
 
-    /// The number of requests that are sampled so far.
-    pub fn count(&self) -> usize {
-        self.sampler.borrow().drawn()
+    fn sample_if_needed(&self) {
+        while self.needs_all.get() && self.sample_slice() {}
     }
 
-    /// The median, the 99th percentile and the times of the steps, from the requests that are sampled so far.
+    /// How many requests the results come from. `None`: from all.
+    pub fn partial_count(&self) -> Option<usize> {
+        (self.more.get() && !self.needs_all.get()).then(|| self.sampler.borrow().drawn())
+    }
+
+    /// The median, the 99th percentile and the times of the steps.
     pub fn outcome(&self) -> Rc<Outcome> {
+        self.sample_if_needed();
         let known = self.outcome.borrow().clone();
         known.unwrap_or_else(|| {
             let now = Rc::new(self.sampler.borrow().outcome());
@@ -81,6 +93,7 @@ impl RequestSamples {
 
     /// The latencies in ns of 100 representative requests, fastest first. Index 49 is the median and index 98 is p99.
     pub fn hundred(&self) -> Rc<Vec<f64>> {
+        self.sample_if_needed();
         let known = self.hundred.borrow().clone();
         known.unwrap_or_else(|| {
             let now = Rc::new(self.quantiles());

@@ -325,7 +325,7 @@ impl Explainer for Latency {
         data.typed = true;
     }
     fn refine(world: &World, _view_cache: &mut scene::ViewCache) -> bool {
-        world.setup.samples.sample_slice()
+        world.setup.samples.refine()
     }
     fn data_parts(data: &Data) -> (Vec<(&'static str, String)>, Option<String>) {
         match &data.path {

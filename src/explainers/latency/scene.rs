@@ -47,7 +47,7 @@ pub fn scene(world: &World, at: Micros, view: &View, view_cache: &mut ViewCache)
         world.current_index,
         &world.setup.params,
         Rc::as_ptr(&world.setup) as usize,
-        world.setup.samples.count(),
+        world.setup.samples.partial_count(),
         view.focus,
         view.follow,
         world.compared_with(),

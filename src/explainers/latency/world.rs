@@ -64,8 +64,8 @@ pub struct World {
 
 impl Hash for World {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // Finish sampling first, so that the hash does not depend on sampling progress.
-        self.setup.samples.finish();
+        // All requests are used, so that the hash does not depend on sampling progress.
+        self.setup.samples.use_all();
         let outcome = self.setup.outcome();
         (self.current_index, self.since, &self.events, &self.setup.text, self.setup.seed, &self.setup.params)
             .hash(state);
@@ -84,7 +84,7 @@ impl World {
         let known = data.samples.borrow().clone().filter(|samples| samples.belong_to(&text, seed));
         let samples = known.unwrap_or_else(|| Rc::new(RequestSamples::new(text.clone(), &path, seed)));
         if !data.typed {
-            samples.finish();
+            samples.use_all();
         }
         *data.samples.borrow_mut() = Some(samples.clone());
         let setup = Setup { params: params.clone(), seed, order: by_length(), text, path, samples };
@@ -173,7 +173,7 @@ impl World {
             Action::Path(text) => {
                 let (text, path): (Rc<str>, _) = (text.as_str().into(), Rc::new(Path::read(text)));
                 let samples = Rc::new(RequestSamples::new(text.clone(), &path, self.setup.seed));
-                samples.finish();
+                samples.use_all();
                 let setup = Setup { text, path, samples, ..Setup::clone(&self.setup) };
                 self.previous = Some(std::mem::replace(&mut self.setup, Rc::new(setup)));
                 self.changed = at;
