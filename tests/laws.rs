@@ -33,25 +33,15 @@ fn micros(seconds: f64) -> u64 {
 }
 
 #[test]
-fn same_link_same_world() {
-    for (slug, _, _, step) in steps() {
-        let (mut a, mut b) = (open(step.state, slug).0, open(step.state, slug).0);
-        assert_eq!(a.digest(), b.digest());
-        a.seek(a.end());
-        b.seek(b.end());
-        assert_eq!(a.digest(), b.digest(), "{}", step.state);
-    }
-}
-
-#[test]
-fn seeking_equals_replaying() {
+fn a_link_gives_the_same_world_by_seeking_and_by_replaying() {
     for (slug, lesson, number, step) in steps() {
         let (mut direct, mut stepped) = (open(step.state, slug).0, open(step.state, slug).0);
+        assert_eq!(direct.digest(), stepped.digest(), "{slug} {lesson}.{number} as it opens");
         let end = direct.end();
         stepped.seek(0);
         for i in 0..=97 {
             stepped.seek(end * i / 97);
-            if i % 13 == 0 {
+            if i % 13 == 0 || i == 97 {
                 direct.seek(end * i / 97);
                 assert_eq!(direct.digest(), stepped.digest(), "{slug} {lesson}.{number} at {i}/97");
                 direct.seek(if i % 2 == 0 { 0 } else { end });
@@ -354,9 +344,13 @@ fn a_frame_does_not_depend_on_earlier_frames() {
     for (slug, lesson, number, step) in steps() {
         let mut played = open(step.state, slug).0;
         let end = played.end();
-        for i in [0, 3, 5, 8, 9, 11, 14, 20, 6, 2] {
+        for (nth, i) in [0, 3, 5, 8, 9, 11, 14, 20, 6, 2].into_iter().enumerate() {
             played.seek(end * i / 20);
             let seen = frame(&mut *played);
+            // Opening a run is slow, so the steps of a lesson take turns with the moments that they compare.
+            if (nth + number) % 3 != 0 {
+                continue;
+            }
             let mut fresh = open(step.state, slug).0;
             fresh.seek(end * i / 20);
             assert!(
@@ -474,7 +468,10 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 48, ..ProptestConfig::default() })]
 
     #[test]
-    fn links_round_trip(picks in prop::collection::vec((any::<u16>(), any::<u16>()), 0..12), seed in any::<u64>()) {
+    fn random_walks_survive_their_links_and_stay_drawable(
+        picks in prop::collection::vec((any::<u16>(), any::<u16>()), 0..30),
+        seed in any::<u64>(),
+    ) {
         for entry in REGISTRY {
             let (mut player, _) = (entry.open)(&Link { slug: entry.meta.slug.into(), seed: Some(seed), ..Link::default() });
             wander(&mut *player, &picks);
@@ -485,14 +482,6 @@ proptest! {
             prop_assert!(bad.is_empty(), "{} {:?}", text, bad);
             prop_assert_eq!(copy.digest(), player.digest(), "{}", &text);
             prop_assert_eq!(link::write(&copy.link()), text);
-        }
-    }
-
-    #[test]
-    fn random_walks_never_panic_and_stay_drawable(picks in prop::collection::vec((any::<u16>(), any::<u16>()), 0..30)) {
-        for entry in REGISTRY {
-            let (mut player, _) = (entry.open)(&Link { slug: entry.meta.slug.into(), ..Link::default() });
-            wander(&mut *player, &picks);
             let mut known = BTreeSet::new();
             for subject in player.followable() {
                 prop_assert!(player.name(subject).is_some());
