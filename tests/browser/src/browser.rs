@@ -52,6 +52,14 @@ impl FromStr for Browser {
     }
 }
 
+/// Chromium without tabs, toolbars and the like. Tests take a third less time in it.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
+/// The program that the variable CHROMIUM names, or else the headless shell if it is installed.
+pub fn headless_shell() -> Option<PathBuf> {
+    program("CHROMIUM", &[HEADLESS_SHELL])
+}
+
 impl Browser {
     /// Finds the browser and its driver on the PATH, or where environment variables such as CHROMIUM point.
     fn look(self) -> (Option<PathBuf>, Option<PathBuf>) {
@@ -165,7 +173,7 @@ fn chromium(programs: &Programs, profile: &Path, headed: bool) -> Value {
         arguments.extend(["--headless=new"].into_iter().chain(lean).map(String::from));
     }
     json!({
-        "browserName": "chrome",
+        "browserName": if programs.browser.ends_with(HEADLESS_SHELL) { "chrome-headless-shell" } else { "chrome" },
         "goog:chromeOptions": {
             "binary": programs.browser,
             "args": arguments,
@@ -285,8 +293,12 @@ fn install() -> Result<(), &'static str> {
     if !apt(&["update"]) {
         eprintln!("apt-get update failed; trying with the existing package lists");
     }
-    let packages = [["chromium", "chromium-driver"], ["chromium-browser", "chromium-chromedriver"]];
-    if packages.iter().any(|names| apt(&[&["install", "-y", "--no-install-recommends"], &names[..]].concat())) {
+    let packages: [&[&str]; 3] = [
+        &["chromium", "chromium-driver", HEADLESS_SHELL],
+        &["chromium", "chromium-driver"],
+        &["chromium-browser", "chromium-chromedriver"],
+    ];
+    if packages.iter().any(|names| apt(&[&["install", "-y", "--no-install-recommends"], *names].concat())) {
         return Ok(());
     }
     Err(" apt-get could not install them; its messages are above.")

@@ -161,14 +161,14 @@ impl Driver {
 
     fn send(&self, method: &str, path: &str, body: Option<&Value>) -> Result<Value> {
         let url = format!("{}{path}", self.base);
-        // WebKit's driver may never answer. Scripts have a limit of their own.
+        // WebKit's driver may never answer, for example when it is asked for a screenshot. Scripts have a limit of their own.
         let patience = (self.browser == Browser::Webkit && !path.ends_with("execute/sync")).then_some(PATIENCE);
         let response = match (method, body) {
             ("POST", body) => {
                 self.agent.post(&url).config().timeout_global(patience).build().send_json(body.unwrap_or(&json!({})))
             }
             ("DELETE", _) => self.agent.delete(&url).config().timeout_global(Some(PATIENCE)).build().call(),
-            _ => self.agent.get(&url).call(),
+            _ => self.agent.get(&url).config().timeout_global(patience).build().call(),
         };
         let mut response = response.with_context(|| format!("the driver did not answer {method} {path}"))?;
         // A log or a screenshot can be larger than 10 MB, the HTTP client's default limit for a response.
@@ -294,6 +294,8 @@ impl Session<'_> {
         self.post("window", &json!({ "handle": window["handle"] }))?;
         // Emulate focus, because the new window may open in the background, where elements cannot be focused.
         self.cdp("Emulation.setFocusEmulationEnabled", json!({ "enabled": true }))?;
+        // The headless shell would save downloads in the working directory.
+        self.cdp("Browser.setDownloadBehavior", json!({ "behavior": "allow", "downloadPath": self.browser.profile }))?;
         // Forgets what an earlier test has logged.
         for kind in ["browser", "performance"] {
             self.log(kind)?;

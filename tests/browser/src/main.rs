@@ -121,13 +121,17 @@ fn run(arguments: Arguments) -> Result<bool> {
         "{} has no index.html; `cargo xtask build` makes it",
         arguments.dist.display()
     );
-    let programs = match arguments.browser.find(arguments.install_missing) {
+    let mut programs = match arguments.browser.find(arguments.install_missing) {
         Err(missing) if arguments.if_installed && !arguments.require => {
             println!("{missing:#}\n\n{}: skipped, because it is not installed", arguments.browser);
             return Ok(true);
         }
         found => found?,
     };
+    // Measurements need the browser that readers have.
+    if arguments.browser == Browser::Chromium && !(arguments.headed || bench || functions || soak) {
+        programs.browser = browser::headless_shell().unwrap_or(programs.browser);
+    }
     let driver = Driver::start(arguments.browser, programs, arguments.headed)?;
     if bench {
         return bench::run(&driver, &arguments.dist).map(|()| true);
@@ -147,21 +151,8 @@ fn run(arguments: Arguments) -> Result<bool> {
         Browser::Chromium if !arguments.headed => thread::available_parallelism().map_or(1, usize::from),
         _ => 1,
     };
-    let first = run_all(&chosen, &driver, &arguments, at_once);
-    // Tests that failed in parallel run again, one at a time: two browsers on a small machine can starve each other.
-    let (mut outcomes, again): (Vec<_>, Vec<_>) = match at_once {
-        1 => (first, vec![]),
-        _ => first.into_iter().partition(|(_, outcome)| *outcome != Outcome::Failed),
-    };
-    if !again.is_empty() {
-        println!("\nRunning the failed tests again, one at a time:");
-        let again: Vec<&Test> = again.into_iter().map(|(test, _)| test).collect();
-        outcomes.extend(run_all(&again, &driver, &arguments, 1));
-        let unsteady =
-            |test: &&&Test| outcomes.iter().any(|(one, how)| one.name == test.name && *how == Outcome::Passed);
-        again.iter().filter(unsteady).for_each(|test| println!("unsteady: {} passed at the second attempt", test.name));
-    }
-    let count = |wanted: Outcome| outcomes.iter().filter(|(_, outcome)| *outcome == wanted).count();
+    let outcomes = run_all(&chosen, &driver, &arguments, at_once);
+    let count = |wanted: Outcome| outcomes.iter().filter(|outcome| **outcome == wanted).count();
     let (passed, failed, skipped) = (count(Outcome::Passed), count(Outcome::Failed), count(Outcome::Skipped));
     let others = named.len() - chosen.len();
     let browser = arguments.browser;
@@ -177,7 +168,7 @@ enum Outcome {
 }
 
 /// Runs tests, `at_once` of them in parallel, and prints each result when the test ends.
-fn run_all<'a>(tests: &[&'a Test], driver: &Driver, arguments: &Arguments, at_once: usize) -> Vec<(&'a Test, Outcome)> {
+fn run_all(tests: &[&Test], driver: &Driver, arguments: &Arguments, at_once: usize) -> Vec<Outcome> {
     let (next, outcomes) = (AtomicUsize::new(0), Mutex::new(vec![]));
     let work = || {
         while let Some(test) = tests.get(next.fetch_add(1, Ordering::Relaxed)) {
@@ -195,7 +186,7 @@ fn run_all<'a>(tests: &[&'a Test], driver: &Driver, arguments: &Arguments, at_on
             let why = result.err().map(|error| format!("\n    {}", format!("{error:#}").replace('\n', "\n    ")));
             let seconds = started.elapsed().as_secs_f64();
             println!("test {} ... {word} ({seconds:.1} s){}", test.name, why.unwrap_or_default());
-            outcomes.lock().unwrap_or_else(PoisonError::into_inner).push((*test, outcome));
+            outcomes.lock().unwrap_or_else(PoisonError::into_inner).push(outcome);
         }
     };
     thread::scope(|scope| (0..at_once).for_each(|_| drop(scope.spawn(work))));

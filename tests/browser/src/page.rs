@@ -293,8 +293,9 @@ impl<'a> Page<'a> {
             json!(format!("{within} button")),
             json!(says)
         );
-        self.wait_until(&find).with_context(|| format!("no button in {within} says “{says}”"))?;
-        self.run(&format!("document.querySelectorAll('[data-pressed]').forEach(it => it.removeAttribute('data-pressed')); ({find}).dataset.pressed = ''"), &[])?;
+        self.run("document.querySelectorAll('[data-pressed]').forEach(it => it.removeAttribute('data-pressed'))", &[])?;
+        self.wait_until(&format!("{find}?.toggleAttribute('data-pressed', true)"))
+            .with_context(|| format!("no button in {within} says “{says}”"))?;
         self.click("[data-pressed]")
     }
 

@@ -257,10 +257,14 @@ fn messages_from_strangers_and_invalid_ones_change_nothing(page: &mut Page) -> R
 }
 
 fn many_commands_are_painted_once_a_frame(page: &mut Page) -> Result<()> {
-    // Counts how often each embedded figure is painted. Every painting begins by clearing the canvas.
+    // Counts how often each embedded figure is painted. One painting clears one or more areas of the canvas.
     page.before_load(
-        "window.painted = 0; const { clearRect } = CanvasRenderingContext2D.prototype;
-         CanvasRenderingContext2D.prototype.clearRect = function (...all) { window.painted++; return clearRect.apply(this, all); };",
+        "window.painted = 0; let isPainting = false; const { clearRect } = CanvasRenderingContext2D.prototype;
+         CanvasRenderingContext2D.prototype.clearRect = function (...all) {
+             if (!isPainting) queueMicrotask(() => { window.painted++; isPainting = false; });
+             isPainting = true;
+             return clearRect.apply(this, all);
+         };",
     );
     let body =
         "<moving-parts id=a explainer=hash-ring params=\"do=1s:add;5s:add;9s:leave(1)\" loading=eager></moving-parts>

@@ -35,6 +35,7 @@ fn an_installed_package_shows_a_figure(page: &mut Page) -> Result<()> {
         fs::read_to_string(blog.folder.join("figures/licences.txt"))?.contains("plotters v"),
         "a notice is missing"
     );
+    ensure!(blog.folder.join("figures/figures.txt").is_file(), "the sizes for the Share dialog are missing");
     fs::write(blog.folder.join("index.html"), format!("<!doctype html><title>A post</title>{to_paste}"))?;
     page.goto(&blog.server.url())?;
     let shown = state(page, "moving-parts")?;

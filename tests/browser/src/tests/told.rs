@@ -113,11 +113,16 @@ fn a_tab_in_the_background_rests(page: &mut Page) -> Result<()> {
         sleep(Duration::from_secs(3));
         let away: (f64, f64) = serde_json::from_value(page.eval(&format!("[painted - was, {moment}]"))?)?;
         equal("pictures, and the moment, while nobody looks", away, (0.0, left))?;
-        let back = page.eval(&format!("(turn(false), new Promise(done => setTimeout(() => done({moment}), 400)))"))?;
-        let back = back.as_f64().unwrap_or_default();
-        // The run goes on for 0.4 s, or longer on a slow machine, but does not catch up on the three seconds in the
-        // background.
-        ensure!(back > left && back - left < 1_500.0, "{slug} went from {left} to {back}");
+        page.run(
+            &format!(
+                "turn(false); const look = () => {moment} > {left} ? window.back = {moment} : setTimeout(look); look()"
+            ),
+            &[],
+        )?;
+        page.wait_until("window.back")?;
+        let back = page.eval("back")?.as_f64().unwrap_or_default();
+        // The run does not catch up on the three seconds in the background.
+        ensure!(back - left < 1_500.0, "{slug} went from {left} to {back}");
         page.wait_until(&format!("{moment} > {back}"))?;
     }
     page.assert_clean()
