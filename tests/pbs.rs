@@ -133,7 +133,6 @@ fn lnkd_ssd() {
 }
 
 #[test]
-#[ignore = "a quarter of a minute or more; `cargo xtask test` runs it"]
 fn lnkd_disk() {
     // The tail of the delays “LNKD-DISK” has α = 1.51, so that the 99.9th percentile of a million trials has an error
     // of 2%.
@@ -141,14 +140,12 @@ fn lnkd_disk() {
 }
 
 #[test]
-#[ignore = "a quarter of a minute or more; `cargo xtask test` runs it"]
 fn ymmr() {
     assert_model("YMMR", 2_000_000);
     assert_model("YMMR_code_alpha3.5", 2_000_000);
 }
 
 #[test]
-#[ignore = "a quarter of a minute or more; `cargo xtask test` runs it"]
 fn wan() {
     assert_model("WAN", 2_000_000);
 }
@@ -173,7 +170,6 @@ fn parameters() {
 }
 
 #[test]
-#[ignore = "a quarter of a minute or more; `cargo xtask test` runs it"]
 fn values_in_the_text() {
     let file = truth();
     let exponential = |lambda| Delay::Exponential { mean: 1.0 / lambda };

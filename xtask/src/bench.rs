@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::site::{self, Options, Profile};
-use crate::{sizes, testing};
+use crate::testing;
 
 /// A measured value: in native code, in the page, or in both.
 struct Row {
@@ -23,8 +23,8 @@ pub fn run() -> Result<()> {
     let native = ["run", "--quiet", "--profile", "native", "--no-default-features", "--bin", "native", "--", "bench"];
     let native = output_of(&native)?;
     eprintln!("Building the page, then measuring it");
-    let site = site::build(&Options::new(Profile::Release), Path::new("dist"))?;
-    let bytes = sizes::first_load(&site);
+    let (_, sizes) = site::build(&Options::new(Profile::Release), Path::new("dist"))?;
+    let bytes = sizes.first_load;
     let browser = ["--install-missing", "--dist", "dist", "bench"];
     let browser = output_of(&[&testing::BROWSER_TESTS[..], &browser].concat())?;
     let (about, browser) = browser.split_once('\n').context("the browser benchmark printed no results")?;

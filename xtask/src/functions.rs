@@ -59,7 +59,8 @@ pub fn short(name: &str) -> String {
 pub fn record() -> Result<()> {
     let site = toolchain::metadata().target_directory.join("counted");
     let app = parts::compile(Profile::Counted)?;
-    site::assemble(&app, &Options::new(Profile::Counted), site.as_std_path())?;
+    let options = Options::new(Profile::Counted);
+    site::write(&site::assemble(&app, site::pages(&options)?, &options)?, site.as_std_path())?;
     let ran = output_of(&[&BROWSER_TESTS[..], &["--install-missing", "--dist", site.as_str(), "functions"]].concat())?;
     // For each explainer and for `SHARED`: whether the figure has a calculator, and the ids of the functions that ran.
     let ran: BTreeMap<String, (bool, BTreeSet<u32>)> =

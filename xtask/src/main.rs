@@ -1,18 +1,18 @@
 //! `cargo xtask serve | build | package | test | pictures | soak | figures | bench`: everything between a fresh clone and
 //! a reader's browser.
 
+mod background;
 mod bench;
-
 mod dev_server;
 mod functions;
 mod glue;
 mod hashing;
 mod licences;
 mod linker;
+mod lint;
 mod offline;
 mod package;
 mod parts;
-
 mod single;
 mod site;
 mod sizes;
@@ -93,10 +93,11 @@ fn run(command: Command) -> Result<()> {
             let profile = if dev { site::Profile::Dev } else { site::Profile::Release };
             let without_url = url.is_empty();
             let options = site::Options { url, single_file, ..site::Options::new(profile) };
-            let built = site::build(&options, &out)?;
+            let (built, report) = site::build(&options, &out)?;
             if !dev {
-                let too_large = sizes::report(&built, &out)?;
-                ensure!(!limits || too_large.is_empty(), "{}", too_large.join("; "));
+                println!("\n{}", report.table);
+                println!("Bytes; brotli at quality 11, as a host sends it. The files are in {}", out.display());
+                ensure!(!limits || report.too_large.is_empty(), "{}", report.too_large.join("; "));
             }
             if let Some(file) = built.files.get(single::NAME) {
                 println!("{} contains the whole app in {} bytes", out.join(single::NAME).display(), file.len());

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::thread;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 
-use crate::glue;
-use crate::{hashing, offline, parts, single, testing, toolchain};
+use crate::{glue, hashing, offline, parts, single, sizes, testing, toolchain};
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Profile {
@@ -58,14 +58,27 @@ pub struct Site {
     pub parts: BTreeMap<String, BTreeSet<String>>,
 }
 
-/// Builds the app into `out`. An earlier build is replaced at the very end, in a single move.
-pub fn build(options: &Options, out: &Path) -> Result<Site> {
+/// Builds the app into `out`. An earlier build is replaced at the very end, in a single move. The report is empty
+/// unless it is a release build.
+pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
     ensure_replaceable(out)?;
-    assemble(&parts::compile(options.profile)?, options, out)
+    // Most of the app is compiled on a single core, so the pages are written on another one in the meantime.
+    let (app, pages) = thread::scope(|scope| {
+        let pages = scope.spawn(|| pages(options));
+        (parts::compile(options.profile), pages.join())
+    });
+    let mut site = assemble(&app?, pages.map_err(|_| anyhow!("writing the pages panicked"))??, options)?;
+    let mut report = sizes::Report::default();
+    if options.profile == Profile::Release {
+        report = sizes::measure(&site);
+        site.files.insert(sizes::FIGURES.into(), report.figures.clone().into_bytes());
+    }
+    write(&site, out)?;
+    Ok((site, report))
 }
 
-/// Adds pages and assets to the compiled app, and writes everything into `out`.
-pub fn assemble(app: &parts::App, options: &Options, out: &Path) -> Result<Site> {
+/// All files besides the compiled app: pages, posters and assets.
+pub fn pages(options: &Options) -> Result<Files> {
     let profile = options.profile;
     let target: PathBuf = toolchain::metadata().target_directory.clone().into();
     // The files are prepared in target/, where a half-written folder can be neither served nor committed.
@@ -98,17 +111,21 @@ pub fn assemble(app: &parts::App, options: &Options, out: &Path) -> Result<Site>
             *file = text.into_bytes();
         }
     }
+    Ok(files)
+}
+
+/// Adds the compiled app to the files from `pages`.
+pub fn assemble(app: &parts::App, mut files: Files, options: &Options) -> Result<Site> {
     let single = options
         .single_file
         .then(|| single::file(&files.clone().into_iter().chain(app.whole()?).collect()))
         .transpose()?;
     let (program, parts) =
-        if profile == Profile::Release { app.in_parts()? } else { (app.whole()?, parts::Parts::new()) };
+        if options.profile == Profile::Release { app.in_parts()? } else { (app.whole()?, parts::Parts::new()) };
     files.extend(program);
     let mut site = hashing::with_hashed_names(files, &parts)?;
     offline::finish(&mut site, options.works_offline)?;
     site.files.extend(single.map(|file| (single::NAME.to_string(), file.into_bytes())));
-    write(&site, out)?;
     Ok(site)
 }
 
@@ -185,7 +202,7 @@ pub fn read_tree(root: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
     Ok(files)
 }
 
-fn write(site: &Site, out: &Path) -> Result<()> {
+pub fn write(site: &Site, out: &Path) -> Result<()> {
     let name = out.file_name().with_context(|| format!("{} is not the name of a folder", out.display()))?;
     let parent = out.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let new_folder = parent.join(format!(".{}.new", name.to_string_lossy()));

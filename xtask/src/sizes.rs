@@ -1,14 +1,10 @@
-//! Prints how much the front page and each embedded figure download.
+//! Measures how much the front page and each embedded figure download.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::io::Write;
-use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::thread;
-
-use anyhow::{Context, Result};
 
 use crate::linker::plan::{EXTRAS, FIGURE, REST};
 use crate::site::Site;
@@ -27,14 +23,25 @@ impl std::iter::Sum for Size {
 const LIMITS: &str = include_str!("../../benches/figures.txt");
 
 /// The file with the size of each explainer's figure, which the Share dialog shows to authors.
-const FIGURES: &str = "figures.txt";
+pub const FIGURES: &str = "figures.txt";
 
 /// How the names begin of the files in the first load that a figure does without.
 const PAGE_ONLY: [&str; 2] = ["front-", "page-"];
 
-/// Prints the sizes and writes those of the figures. Returns a sentence for each figure that is larger than `LIMITS`
-/// allows.
-pub fn report(site: &Site, out: &Path) -> Result<Vec<String>> {
+/// The sizes of a release build.
+#[derive(Default)]
+pub struct Report {
+    /// A table of files and figures, to be printed.
+    pub table: String,
+    /// The content of the file `FIGURES`.
+    pub figures: String,
+    /// A sentence for each figure that is larger than `LIMITS` allows.
+    pub too_large: Vec<String>,
+    /// The compressed size of the first load, in bytes.
+    pub first_load: usize,
+}
+
+pub fn measure(site: &Site) -> Report {
     let is_explainer = |part: &String| site.parts.contains_key(&format!("{part}{EXTRAS}"));
     // Compressing all files would take a minute longer.
     let for_figures = site.parts.iter().filter(|(part, _)| is_explainer(part) || *part == FIGURE);
@@ -43,10 +50,10 @@ pub fn report(site: &Site, out: &Path) -> Result<Vec<String>> {
     let total =
         |names: &BTreeSet<String>| names.iter().filter_map(|name| sizes.get(name.as_str()).copied()).sum::<Size>();
     let width = sizes.keys().map(|name| name.len()).max().unwrap_or(0).max("first load".len());
-    let line = |mark: char, name: &str, Size(raw, brotli): Size| {
-        println!("{mark} {name:width$}  {raw:>10}  {brotli:>10}");
+    let mut table = format!("{:width$}  {:>10}  {:>10}\n", "file (* first load)", "raw", "brotli", width = width + 2);
+    let mut line = |mark: char, name: &str, Size(raw, brotli): Size| {
+        table += &format!("{mark} {name:width$}  {raw:>10}  {brotli:>10}\n");
     };
-    println!("\n{:width$}  {:>10}  {:>10}", "file (* first load)", "raw", "brotli", width = width + 2);
     for (name, size) in &sizes {
         line(if site.first_load.contains(*name) { '*' } else { ' ' }, name, *size);
     }
@@ -73,16 +80,7 @@ pub fn report(site: &Site, out: &Path) -> Result<Vec<String>> {
             too_large.push(format!("a figure of {part} has {} bytes, and benches/figures.txt allows {limit}", size.1));
         }
     }
-
-    println!("\nBytes; brotli at quality 11, as a host sends it. The files are in {}", out.display());
-    fs::write(out.join(FIGURES), figures).context("could not write the sizes of the figures")?;
-    Ok(too_large)
-}
-
-/// The compressed size of the first load, in bytes.
-pub fn first_load(site: &Site) -> usize {
-    let first: Vec<_> = site.files.iter().filter(|(name, _)| site.first_load.contains(*name)).collect();
-    sizes(&first).values().copied().sum::<Size>().1
+    Report { table, figures, too_large, first_load: total(&site.first_load).1 }
 }
 
 /// Compresses all files in parallel, because one core would need minutes for the whole app.

@@ -1,14 +1,14 @@
-//! `cargo xtask test`: all checks, the quickest first.
+//! `cargo xtask test`: all checks. The browser tests have to wait for the release build, and neither keeps two cores
+//! busy. So the pure tests and clippy run in the background, in the time that is left over.
 
-use std::fs::{self, File};
 use std::io::{BufRead, BufReader};
-use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::time::Instant;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::toolchain;
+use crate::background::{Background, in_spare_time};
+use crate::{lint, toolchain};
 
 #[derive(clap::Parser)]
 pub struct Test {
@@ -36,28 +36,26 @@ impl Test {
         })?;
         toolchain::ensure_component("clippy", "clippy")?;
         toolchain::ensure_wasm_target()?;
-        // The end of the release build uses a single core, so the pure tests can use another one in the meantime.
-        let mut build = Command::new(std::env::current_exe()?);
-        build.args(["build", "--single-file", "--limits", "--out", OUT]);
-        let build = BackgroundCommand::start("the release build", with_clippy(&mut build))?;
-        steps.run("pure tests", || cargo_with_clippy(&PURE_TESTS))?;
-        steps.run("pure tests of many trials", || {
-            cargo_with_clippy(&[&PURE_TESTS[..], &["--", "--ignored", "pbs"]].concat())
+        let mut pure = in_spare_time("cargo");
+        // A fixed seed makes property tests draw the same inputs each time. A plain `cargo test` draws new ones.
+        pure.args(PURE_TESTS).env("PROPTEST_RNG_SEED", std::env::var("PROPTEST_RNG_SEED").unwrap_or("1".into()));
+        let mut pure = Background::start("pure tests", with_clippy(&mut pure, &FEW_PASSES))?;
+        steps.run("the release build", || {
+            let mut build = Command::new(std::env::current_exe()?);
+            run(with_clippy(build.args(["build", "--single-file", "--limits", "--out", OUT]), &[]))
         })?;
+        pure.ensure_not_failed()?;
+        let mut lint = Background::start("clippy for the page", lint::page(&mut in_spare_time("clippy-driver"))?)?;
         steps.run("tests of the tools", || {
             // One command for each: together, they would need their dependencies with other features, and compile them again.
             for package in ["xtask", "static-server", "browser-tests"] {
-                cargo_with_clippy(&["test", "--quiet", "--profile", "xtask", "--package", package])?;
+                let test = ["test", "--quiet", "--profile", "xtask", "--package", package];
+                run(with_clippy(Command::new("cargo").args(test), &[]))?;
             }
             Ok(())
         })?;
-        steps.run("the rest of the release build", || build.finish())?;
-        // The tests compile with clippy, but the page does not. Clippy runs in release mode, because the build has compiled
-        // the macros for that mode.
-        let mut lint = Command::new("cargo");
-        lint.args(["clippy", "--quiet", "--release", "--package", "moving-parts", "--features", "web", "--lib"]);
-        lint.args(["--target", toolchain::TARGET, "--", "--deny", "warnings"]);
-        let lint = BackgroundCommand::start("clippy for the page", &mut lint)?;
+        pure.ensure_not_failed()?;
+        lint.ensure_not_failed()?;
         if self.no_browser {
             println!("\nBrowser tests skipped (--no-browser)");
         }
@@ -74,7 +72,10 @@ impl Test {
             steps.add_tests(&lines);
             counts.extend(lines.pop());
         }
-        steps.run("the rest of clippy for the page", || lint.finish())?;
+        for background in [lint, pure] {
+            let name = format!("{}, in the background", background.name);
+            steps.0.push((background.finish()?, name));
+        }
         steps.print_slowest();
         println!("\nEverything passed in {:.0} s", started.elapsed().as_secs_f64());
         for browser in ["chromium", "firefox", "webkit"] {
@@ -114,55 +115,31 @@ impl Steps {
 
     fn print_slowest(&mut self) {
         self.0.sort_by(|a, b| b.0.total_cmp(&a.0));
-        println!("\nThe slowest parts (browser tests run side by side):");
+        println!("\nThe slowest parts (some run side by side):");
         self.0.iter().take(10).for_each(|(seconds, name)| println!("{seconds:7.1} s  {name}"));
-    }
-}
-
-/// A command that runs while other steps go on. `finish` waits for the command and prints its output.
-struct BackgroundCommand {
-    child: Child,
-    log: PathBuf,
-}
-
-impl BackgroundCommand {
-    fn start(what: &str, command: &mut Command) -> Result<BackgroundCommand> {
-        let name = format!("{}.log", what.replace(' ', "-"));
-        let log = PathBuf::from(toolchain::metadata().target_directory.as_str()).join(name);
-        let file = File::create(&log).with_context(|| format!("could not write {}", log.display()))?;
-        println!("\n=== in the background: {what} (output in {})", log.display());
-        command.stdin(Stdio::null()).stderr(file.try_clone()?).stdout(file);
-        let child = command.spawn().with_context(|| format!("could not start {what}"))?;
-        Ok(BackgroundCommand { child, log })
-    }
-
-    fn finish(mut self) -> Result<()> {
-        let status = self.child.wait()?;
-        print!("{}", fs::read_to_string(&self.log).unwrap_or_default());
-        ensure!(status.success(), "the command failed ({status}); its output is above");
-        Ok(())
-    }
-}
-
-impl Drop for BackgroundCommand {
-    /// Stops the command if another step has failed. A compiler that the command has started ends by itself.
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
     }
 }
 
 /// The `cargo` arguments that start the browser tests. Options of the tests follow.
 pub const BROWSER_TESTS: [&str; 7] = ["run", "--quiet", "--profile", "xtask", "--package", "browser-tests", "--"];
 
-const PURE_TESTS: [&str; 7] =
-    ["test", "--profile", "whole", "--package", "moving-parts", "--no-default-features", "--lib"];
+const PURE_TESTS: [&str; 8] =
+    ["test", "--quiet", "--profile", "whole", "--package", "moving-parts", "--no-default-features", "--lib"];
+
+/// Compiler flags for the pure tests, which take longer to compile than to run. With only these passes of LLVM, they
+/// compile a third faster than with its usual ones, and run as fast.
+const FEW_PASSES: [&str; 3] = [
+    "-Cno-prepopulate-passes",
+    "-Cpasses=function(sroa,early-cse,simplifycfg),\
+     cgscc(inline,function(sroa,early-cse,instcombine<no-verify-fixpoint>,simplifycfg)),globaldce",
+    "-Cllvm-args=-fast-isel",
+];
 
 /// Prints a command's output as it comes, and returns its lines.
 fn cargo_with_output(arguments: &[&str]) -> Result<Vec<String>> {
     let mut command = Command::new("cargo");
     let mut child =
-        with_clippy(command.args(arguments)).stdout(Stdio::piped()).spawn().context("could not run cargo")?;
+        with_clippy(command.args(arguments), &[]).stdout(Stdio::piped()).spawn().context("could not run cargo")?;
     let mut all = vec![];
     let lines = child.stdout.take().into_iter().flat_map(|stdout| BufReader::new(stdout).lines());
     for line in lines.map_while(Result::ok) {
@@ -175,10 +152,12 @@ fn cargo_with_output(arguments: &[&str]) -> Result<Vec<String>> {
 
 /// Compiles this workspace with clippy in place of the compiler, in `command` and every `cargo` that it starts. So the
 /// tests lint what they compile, and a separate run of clippy does not have to compile everything once more.
-fn with_clippy(command: &mut Command) -> &mut Command {
-    // `cargo clippy` passes lint levels in the same way. A test below notices if that changes.
-    let deny = "-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__";
-    command.env(COMPILER, "clippy-driver").env("CLIPPY_ARGS", deny)
+/// `flags` are passed on to the compiler.
+fn with_clippy<'a>(command: &'a mut Command, flags: &[&str]) -> &'a mut Command {
+    // `cargo clippy` passes its arguments in the same way. A test below notices if that changes.
+    let arguments = [&["-D", "warnings"], flags, &[""]].concat().join("__CLIPPY_HACKERY__");
+    // Incremental compilation makes the first build slower.
+    command.env(COMPILER, "clippy-driver").env("CLIPPY_ARGS", arguments).env("CARGO_INCREMENTAL", "0")
 }
 
 /// The variable that names the compiler of this workspace's own packages.
@@ -188,14 +167,8 @@ pub fn cargo(arguments: &[&str]) -> Result<()> {
     run(Command::new("cargo").args(arguments))
 }
 
-fn cargo_with_clippy(arguments: &[&str]) -> Result<()> {
-    // A fixed seed makes property tests draw the same inputs each time. A plain `cargo test` draws new ones.
-    let seed = std::env::var("PROPTEST_RNG_SEED").unwrap_or_else(|_| "1".into());
-    run(with_clippy(Command::new("cargo").args(arguments)).env("PROPTEST_RNG_SEED", seed))
-}
-
 fn run(command: &mut Command) -> Result<()> {
-    let status = command.status().context("could not run cargo")?;
+    let status = command.status().with_context(|| format!("could not run `{command:?}`"))?;
     ensure!(status.success(), "`{command:?}` failed ({status})");
     Ok(())
 }
@@ -203,6 +176,7 @@ fn run(command: &mut Command) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::fs;
 
     #[test]
     fn slow_browser_tests_are_found_in_the_output() {
@@ -223,7 +197,7 @@ mod tests {
             fs::write(&file, text).unwrap();
             let mut command = Command::new("clippy-driver");
             command.args(["rustc", "--crate-type", "rlib", "--emit", "metadata", "--out-dir"]).arg(&folder).arg(file);
-            with_clippy(&mut command).output().unwrap().status.success()
+            with_clippy(&mut command, &[]).output().unwrap().status.success()
         };
         assert!(compiles("pub fn none(all: &[u8]) -> bool {\n    all.is_empty()\n}\n"));
         assert!(!compiles("pub fn none(all: &[u8]) -> bool {\n    all.len() == 0\n}\n"));

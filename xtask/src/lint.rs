@@ -1,0 +1,37 @@
+//! Clippy for the page. `cargo clippy` would check all libraries once more, which takes twice as long as the page
+//! itself. So clippy is called directly, with the libraries that the release build has compiled.
+
+use std::process::Command;
+
+use anyhow::{Context, Result};
+use cargo_metadata::{Message, PackageId};
+
+use crate::bench::output_of;
+use crate::toolchain::{self, TARGET};
+
+/// Adds the arguments and variables that make `clippy-driver` check the page, and fail at a warning.
+pub fn page(clippy: &mut Command) -> Result<&mut Command> {
+    let metadata = toolchain::metadata();
+    let package = metadata.root_package().context("there is no Cargo.toml")?;
+    let target = &metadata.target_directory;
+    clippy.args(["src/lib.rs", "--crate-name=moving_parts", "--crate-type=cdylib", "--emit=metadata", "-Dwarnings"]);
+    clippy.args(["--target", TARGET, "--cfg", "feature=\"web\"", "--edition", package.edition.as_str()]);
+    clippy.arg("--out-dir").arg(target.join("lint"));
+    for folder in [target.join(TARGET), target.clone()] {
+        clippy.arg(format!("-Ldependency={folder}/release/deps"));
+    }
+    // Cargo names a package as `SOURCE#NAME@VERSION`.
+    let is_used = |id: &PackageId| package.dependencies.iter().any(|one| id.repr.contains(&format!("#{}@", one.name)));
+    let build = ["build", "--quiet", "--release", "--lib", "--target", TARGET, "--message-format=json"];
+    for message in Message::parse_stream(output_of(&build)?.as_bytes()) {
+        let Message::CompilerArtifact(library) = message? else { continue };
+        // Macros and build scripts have libraries of their own, in another folder.
+        let file = library.filenames.iter().find(|file| file.starts_with(target.join(TARGET)));
+        if let Some(file) = file.filter(|_| is_used(&library.package_id) && !library.target.is_custom_build()) {
+            clippy.arg(format!("--extern={}={file}", library.target.name));
+        }
+    }
+    // Macros read these variables.
+    clippy.env("CARGO_MANIFEST_DIR", &metadata.workspace_root).env("CARGO_PKG_NAME", package.name.as_str());
+    Ok(clippy.env("CARGO_PKG_VERSION", package.version.to_string()))
+}
