@@ -5,6 +5,17 @@
 /// proportional to the number of pairs. Bytes that are the same in all numbers are skipped.
 #[inline(never)]
 pub fn sort(pairs: &mut Vec<(u64, u32)>) {
+    // For a few pairs, counting 256 values of each byte takes much longer than an insertion sort.
+    if pairs.len() <= 32 {
+        for end in 1..pairs.len() {
+            let mut place = end;
+            while place > 0 && pairs[place - 1].0 > pairs[place].0 {
+                pairs.swap(place - 1, place);
+                place -= 1;
+            }
+        }
+        return;
+    }
     let differ = pairs.windows(2).fold(0, |bits, pair| bits | (pair[0].0 ^ pair[1].0));
     let mut other = vec![(0, 0); if differ == 0 { 0 } else { pairs.len() }];
     for shift in (0..64).step_by(8).filter(|shift| differ >> shift & 0xff != 0) {
