@@ -169,7 +169,13 @@ fn chromium(programs: &Programs, profile: &Path, headed: bool) -> Value {
     ];
     if !headed {
         // Nobody sees the browser's toolbar, and each process takes time to start.
-        let lean = ["--kiosk", "--process-per-site", "--in-process-gpu", "--disable-back-forward-cache"];
+        let lean = [
+            "--kiosk",
+            "--process-per-site",
+            "--in-process-gpu",
+            "--disable-back-forward-cache",
+            "--enable-features=NetworkServiceInProcess2",
+        ];
         arguments.extend(["--headless=new"].into_iter().chain(lean).map(String::from));
     }
     json!({

@@ -100,7 +100,9 @@ impl<'a> Page<'a> {
     /// Opens an address. The page always loads again, even if only the fragment differs.
     pub fn goto(&self, url: &str) -> Result<()> {
         self.session.goto("about:blank")?;
-        self.session.goto(url)
+        self.session.goto(url)?;
+        // WebKit's driver may answer while the empty page is still there.
+        self.wait_until(&format!("location.href !== 'about:blank' || {}", url == "about:blank"))
     }
 
     /// Changes the fragment in place, as following a link within the page does.
@@ -257,7 +259,12 @@ impl<'a> Page<'a> {
     /// Waits until an expression is truthy.
     pub fn wait_until(&self, expression: &str) -> Result<()> {
         let started = Instant::now();
-        while self.eval(&format!("!!({expression})"))? != Value::Bool(true) {
+        let holds = || match self.eval(&format!("!!({expression})")) {
+            // WebKit's driver fails if one page replaces another while the script runs.
+            Err(error) if format!("{error:#}").contains("before the unload event") => Ok(false),
+            answer => answer.map(|value| value == Value::Bool(true)),
+        };
+        while !holds()? {
             if started.elapsed() > PATIENCE {
                 bail!("after {} s, this is still not true: {expression}", PATIENCE.as_secs());
             }
