@@ -10,6 +10,7 @@ mod bench;
 mod browser;
 mod driver;
 mod functions;
+mod keys;
 mod npm;
 mod page;
 mod pictures;

@@ -13,6 +13,7 @@ use static_server::Server;
 
 use crate::browser::{Browser, Surroundings};
 use crate::driver::{Driver, Session};
+use crate::keys::key_value;
 use crate::server::{self, Shared};
 
 /// The timeout for waiting on the page, long enough for a slow machine.
@@ -623,31 +624,4 @@ pub fn equal<T: PartialEq + Debug>(what: &str, found: T, expected: T) -> Result<
 fn moved((x, y): (f64, f64), milliseconds: u32) -> Value {
     // Older drivers accept only whole pixels as the position of the pointer.
     json!({ "type": "pointerMove", "duration": milliseconds, "x": x.round(), "y": y.round(), "origin": "viewport" })
-}
-
-/// The character that stands for a key in WebDriver. Keys such as Tab have private-use characters.
-fn key_value(name: &str) -> Result<String> {
-    let code = match name {
-        "Backspace" => '\u{e003}',
-        "Tab" => '\u{e004}',
-        "Enter" => '\u{e007}',
-        "Shift" => '\u{e008}',
-        "Control" => '\u{e009}',
-        "Alt" => '\u{e00a}',
-        "Meta" => '\u{e03d}',
-        "Escape" => '\u{e00c}',
-        "Space" => ' ',
-        "PageUp" => '\u{e00e}',
-        "PageDown" => '\u{e00f}',
-        "End" => '\u{e010}',
-        "Home" => '\u{e011}',
-        "ArrowLeft" => '\u{e012}',
-        "ArrowUp" => '\u{e013}',
-        "ArrowRight" => '\u{e014}',
-        "ArrowDown" => '\u{e015}',
-        "Delete" => '\u{e017}',
-        single if single.chars().count() == 1 => return Ok(single.into()),
-        _ => bail!("no key is called \"{name}\""),
-    };
-    Ok(code.into())
 }
