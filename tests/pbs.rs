@@ -5,6 +5,7 @@ use moving_parts::models::quorum::pbs::{Config, Fitted, Legs, Trials, stale};
 use moving_parts::sim::Delay;
 use moving_parts::sim::random::stream;
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 fn truth() -> Value {
     serde_json::from_str(include_str!("truth/pbs.json")).expect("pbs")
@@ -51,11 +52,14 @@ fn search_as_published(trials: &Trials, r: u8, w: u8, grid: f64) -> [f64; 3] {
     let mut chance = stream(1, "published way");
     // Skip grid points where more than 0.25% of reads are stale: the chance that a search stops there is below 10^-9.
     let first = (0..).find(|i| trials.consistent(r, w, f64::from(*i) * grid) > 0.9975).unwrap_or(0);
+    // All searches visit the same points, and each share of stale reads is a sum over a large histogram.
+    let mut stale_shares = BTreeMap::new();
     let mut found: Vec<f64> = (0..400)
         .map(|_| {
             let mut step = first;
             loop {
-                let share = 1.0 - trials.consistent(r, w, f64::from(step) * grid);
+                let share =
+                    *stale_shares.entry(step).or_insert_with(|| 1.0 - trials.consistent(r, w, f64::from(step) * grid));
                 // Counts stale reads by drawing the number of reads between them, which has a geometric distribution.
                 let (mut reads, mut stale) = (0.0, 0);
                 while stale <= 50 {
