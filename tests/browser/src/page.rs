@@ -290,10 +290,17 @@ impl<'a> Page<'a> {
         // Waits first, because the element may be in a part of the page that is still loading.
         self.wait_for(css)?;
         let element = self.session.element(css)?;
-        self.session
-            .post(&format!("{element}/click"), &json!({}))
-            .with_context(|| format!("could not click {css}"))
-            .map(drop)
+        let click = || self.session.post(&format!("{element}/click"), &json!({}));
+        let clicked = match click() {
+            // WebKit's driver does not scroll to an element of which an edge is in view.
+            Err(error) if self.browser() == Browser::Webkit && format!("{error:#}").contains("not interactable") => {
+                self.scroll_to(css)?;
+                self.settle()?;
+                click()
+            }
+            first => first,
+        };
+        clicked.with_context(|| format!("could not click {css}")).map(drop)
     }
 
     /// Clicks the first visible button in `within` whose text contains `says`.

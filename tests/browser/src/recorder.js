@@ -22,16 +22,17 @@
   addEventListener("unhandledrejection", (event) => tell("error", `unhandled rejection: ${event.reason}`));
   document.addEventListener("securitypolicyviolation", (event) =>
     tell("error", `Content Security Policy: ${event.violatedDirective} refuses ${event.blockedURI}`));
+  // Firefox calls it an error if a module, or a worker's script, is still on its way when the page is left.
+  let leaving = false;
+  addEventListener("beforeunload", () => { leaving = true; });
   for (const kind of ["error", "warn"]) {
     const was = console[kind];
     console[kind] = (...all) => {
-      tell(kind, all.map(String).join(" "));
+      const text = all.map(String).join(" ");
+      if (!leaving || !text.includes("NetworkError")) tell(kind, text);
       was.apply(console, all);
     };
   }
-  // A worker whose script is still on its way when the page is left: Firefox calls that an error, and says no more.
-  let leaving = false;
-  addEventListener("beforeunload", () => { leaving = true; });
   window.Worker = class extends Worker {
     constructor(...all) {
       super(...all);

@@ -47,8 +47,8 @@ impl Page<'_> {
 
     /// Opens the fold with the charts, and scrolls to them, so that they are loaded.
     pub fn charts(&self) -> Result<()> {
-        // The explainer's screen may still be loading.
-        self.wait_for("main")?;
+        // The explainer's screen may still be loading, and its run computing.
+        self.wait_for("main .stage")?;
         // While two runs are compared, the column may be hidden.
         if self.eval("!!document.querySelector('.side')?.checkVisibility()")? == Value::Bool(true) {
             self.numbers()?;

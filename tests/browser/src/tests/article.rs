@@ -72,9 +72,10 @@ fn a_click_on_a_drawn_search_box_lets_the_reader_type(page: &mut Page) -> Result
     page.open("search.html")?;
     go_to(page, STEP)?;
     page.click(&format!("{STEP} .live"))?;
-    page.wait_for(".own-words input:focus")?;
-    page.type_into(".own-words input:focus", "zebra")?;
-    page.key("Enter")?;
+    page.wait_until("document.activeElement.matches('.own-words input')")?;
+    for key in ["z", "e", "b", "r", "a", "Enter"] {
+        page.key(key)?;
+    }
     page.click(&format!("{STEP} .to-run"))?;
     page.wait_until("location.hash.includes('search(zebra)')")?;
     page.assert_clean()

@@ -65,7 +65,8 @@ fn a_line_cuts_the_network(page: &mut Page) -> Result<()> {
     page.click(".give button")?;
     page.wait_caption("A and B on one side")?;
     page.run("scrollTo(0, 0)", &[])?;
-    page.drag((x + 4.0, y + 3.0), (x + w * 0.5, y + 3.0))?;
+    // It begins clear of the card's round corner.
+    page.drag((x + 20.0, y + 3.0), (x + w * 0.5, y + 3.0))?;
     page.wait_text(".notes", "it cuts nothing")?;
     page.assert_clean()
 }

@@ -38,7 +38,7 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
     for entry in sample_explainers() {
         let Some(lesson) = (entry.lessons)().first() else { continue };
         page.open(&format!("#/{}?lesson={}.1", entry.meta.slug, lesson.slug))?;
-        for (step, it) in (1..).zip(lesson.steps) {
+        for (step, (_, it)) in (1..).zip(lesson.reading_order()) {
             page.wait_step(step)?;
             equal("title", page.text(".lesson h1")?, it.title.into())?;
             if let Some(ask) = &it.ask {
@@ -77,6 +77,10 @@ fn every_explainer(page: &mut Page) -> Result<()> {
         page.wait_for(".frame canvas[width]")?;
         page.click(".to-explore")?;
         looks_right(page, slug)?;
+        if slug == "design" {
+            // The tabs move aside when the tools of the board arrive.
+            page.wait_for(".board-bar")?;
+        }
         page.charts()?;
         equal("title", page.title()?, format!("{} · Moving Parts", meta.title))?;
         equal("claim", page.attribute("meta[name=description]", "content")?, Some(meta.claim.into()))?;
