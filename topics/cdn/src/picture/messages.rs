@@ -135,7 +135,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
                 let spread = if visit.is_in_crowd { CROWD_SPREAD * sketch.em } else { 0.0 };
                 let aside = |steps: u32| ((visit.id / REGIONS.len() as u32) % steps) as f32 / (steps - 1) as f32;
                 let at = Area::around(at, spread, spread).point(aside(3), aside(5));
-                sketch.circle(at, DOT_RADIUS * sketch.em, look.style());
+                let radius = DOT_RADIUS * sketch.em;
+                sketch.circle(sketch.disc_inside(at, radius), radius, look.style());
             }
             _ => sketch.message(at, &words, look),
         }

@@ -121,7 +121,7 @@ impl Picture<'_> {
     /// The sign of a duplicate, on the upper edge of a thing.
     pub(super) fn draw_equals_sign(&mut self, edge: Point) {
         let radius = (EQUALS_RADIUS * self.sketch.frame().h).max(SMALLEST_EQUALS * self.sketch.em);
-        let centre = edge.up(THICK);
+        let centre = self.sketch.disc_inside(edge.up(THICK), radius);
         self.sketch.circle(centre, radius, Style::filled(Token::Card).outlined(Token::Red, MEDIUM));
         let bars = Area::around(centre, radius, radius / 2.0);
         let sign = Path::through([bars.top_left(), bars.top_right()]).jump_to(bars.bottom_left());

@@ -142,6 +142,7 @@ impl Picture<'_> {
     fn draw_you(&mut self, at: Point, clear: f32) {
         let sketch = &mut self.sketch;
         let radius = YOUR_RADIUS * sketch.em;
+        let at = sketch.disc_inside(at, radius);
         sketch.thing(sketch.inside(Area::of_disc(at, ICON * sketch.em / 2.0)), things::YOU, "You");
         draw_ring(sketch, at, radius);
         sketch.keep_clear(Area::of_disc(at, radius));

@@ -1,6 +1,6 @@
 //! The zone, and a ray that crosses its edges.
 
-use super::Picture;
+use super::{Picture, YOUR_RADIUS};
 use crate::terrain::ZONE;
 use crate::town::{MAP_PARTS, Stage};
 use draw::scene::Token;
@@ -26,7 +26,7 @@ impl Picture<'_> {
         let [lower, upper] = NAME_SPOTS.map(|(east, north)| Place::at(at(east, north)));
         sketch.label(Text::name("delivery zone"), lower.or(upper));
 
-        let on_ray = |east: f64| at(east, town.spot.1.into());
+        let on_ray = |east: f64| sketch.disc_inside(at(east, town.spot.1.into()), YOUR_RADIUS * sketch.em);
         let you = on_ray(town.spot.0.into());
         let crossings: Vec<_> = town.crossings().into_iter().map(on_ray).collect();
         let stop = |crossed: usize| crossed.checked_sub(1).and_then(|last| crossings.get(last)).copied().unwrap_or(you);

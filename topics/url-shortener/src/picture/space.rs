@@ -86,7 +86,8 @@ pub fn draw(sketch: &mut Sketch, setting: &Setting, space: &Space) {
     square.paint(sketch, &mut guessed(false), MISSED);
     square.paint(sketch, &mut guessed(true).chain(space.collisions.iter().copied()), Token::Red.into());
     let radius = BADGE_RADIUS * sketch.em;
-    sketch.circle(square.cell(space.centre.number).middle(), radius, Style::line(OWN, MEDIUM));
+    let own = sketch.disc_inside(square.cell(space.centre.number).middle(), radius);
+    sketch.circle(own, radius, Style::line(OWN, MEDIUM));
     sketch.legend(legend, keys(site, space));
     setting.note(sketch, about(site, space, squares), None);
 }

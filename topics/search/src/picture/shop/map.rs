@@ -131,7 +131,7 @@ impl ShopPicture<'_> {
     fn draw_query(&mut self, lookup: &Lookup) {
         let query = self.layout.point(&vector(lookup.position));
         let area = self.emphasised(query);
-        self.sketch.circle(query, area.w / 2.0, Style::filled(Token::Card).outlined(Token::Ink, THICK));
+        self.sketch.circle(area.middle(), area.w / 2.0, Style::filled(Token::Card).outlined(Token::Ink, THICK));
         self.sketch.keep_clear(area);
         for product in lookup.exact.iter().chain(&lookup.found.results) {
             let at = self.point_of(*product);

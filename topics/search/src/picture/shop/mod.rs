@@ -74,6 +74,6 @@ impl ShopPicture<'_> {
     }
 
     fn emphasised(&self, at: Point) -> Area {
-        Area::of_disc(at, self.layout.dot_radius * EMPHASIS)
+        self.sketch.inside(Area::of_disc(at, self.layout.dot_radius * EMPHASIS))
     }
 }
