@@ -9,7 +9,7 @@ crate::tests::tests![
     nothing_jumps_and_only_near_figures_have_a_run,
     a_task_is_solved_by_keyboard_and_stays_solved,
     a_term_is_defined_and_leads_to_its_step,
-a_click_on_a_drawn_search_box_lets_the_reader_type,
+    a_click_on_a_drawn_search_box_lets_the_reader_type,
     it_can_be_read_without_scripts on [Chromium],
     the_single_file_has_articles,
 ];
