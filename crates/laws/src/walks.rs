@@ -188,7 +188,7 @@ impl Walk<'_> {
                 player.set_knob(i, to);
             }
         } else if number % 4 == 2 {
-            // Lessons reach states that chance hardly does, such as a lock whose holder has stalled.
+            // One run in four starts from a lesson, because random actions rarely reach states such as a held lock.
             player = pick(chance, &Vec::from_iter(steps::steps(topic))).begun();
         } else if !number.is_multiple_of(12) {
             for i in 0..player.schema().len() {
@@ -475,7 +475,7 @@ pub fn walk(topic: &Registration, default_steps: u64, must_hold: MustHold) {
     if taken < LONG_WALK {
         return;
     }
-    // Some actions need a rare state, and a topic that shares its world with others may always refuse theirs.
+    // Some actions need a rare state, and some belong to another topic with the same simulation.
     let (mut player, _) = (entry.open)(&Link { slug: slug.into(), ..Link::default() });
     let words = vocabulary(&mut *player).into_iter().map(|(word, _)| word);
     let (done, missed): (Vec<_>, Vec<_>) = words.partition(|word| tally.words.contains(word));
