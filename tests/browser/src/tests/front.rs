@@ -55,7 +55,7 @@ fn the_system_grows_and_its_parts_are_doors(page: &mut Page) -> Result<()> {
 }
 
 fn the_first_screen_has_all_in_view_and_each_figure_answers(page: &mut Page) -> Result<()> {
-    for (width, height) in [(390, 844), (1280, 800)] {
+    for (width, height) in [(375, 844), (390, 844), (1280, 800)] {
         page.size(width, height)?;
         page.open("")?;
         page.wait_for(".headline canvas[width]")?;
