@@ -92,8 +92,9 @@ fn read_colour(town: &Town, number: usize) -> Token {
 pub fn note(town: &Town) -> String {
     let index = &town.index;
     if town.settings.show == Show::Zone {
-        return match (town.stage, town.crossings().len() % 2) {
-            (Stage::Answered, 1) => "An odd number of crossings: you are inside.".into(),
+        return match (town.stage, town.crossings().len()) {
+            (Stage::Answered, 0) => "No crossing: you are outside.".into(),
+            (Stage::Answered, count) if count % 2 == 1 => "An odd number of crossings: you are inside.".into(),
             (Stage::Answered, _) => "An even number of crossings: you are outside.".into(),
             _ => "Are you in the zone?".into(),
         };
