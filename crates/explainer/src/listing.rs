@@ -2,6 +2,7 @@
 
 pub use crate::map::Component;
 
+#[derive(Clone, Copy)]
 pub struct Listing {
     pub shelf: Shelf,
     /// The component of the front page’s growing system that leads to the explainer, and the text of that link.

@@ -44,6 +44,9 @@ pub trait Player: SettingsAccess + Timeline + Pictures + Results + Editor + Data
     }
     /// A hash of the simulated world at the current moment. The same link leads to the same hash on every machine.
     fn digest(&self) -> u64;
+    /// A copy of the run that has drawn nothing yet, for tests. It leaves out a change that is still being computed.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn duplicate(&self) -> Box<dyn Player>;
 }
 
 /// The settings and the seed. A setting is named by its index in `schema`.

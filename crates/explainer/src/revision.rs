@@ -16,7 +16,8 @@ pub struct Correction {
 }
 
 impl Correction {
-    fn affects(&self, link: &Link) -> bool {
+    /// Whether the correction may have changed the run of this link.
+    pub fn affects(&self, link: &Link) -> bool {
         let settings = || link.parts.iter().chain(link.versus.iter().flatten());
         let is_in_link = |word: &&str| match word.split_once('=') {
             Some(wanted) => settings().any(|(key, value)| (&**key, &**value) == wanted),

@@ -1,7 +1,9 @@
 //! The approved results in a topic's folder.
 
 use explainer::Registration;
+use std::collections::BTreeSet;
 use std::fs;
+use std::io::{self, Write};
 use std::path::PathBuf;
 
 /// Whether the tests write their results in place of the approved ones.
@@ -19,13 +21,22 @@ pub fn read(topic: &Registration, name: &str) -> String {
     fs::read_to_string(path(topic, name)).unwrap_or_default()
 }
 
-/// Leaves a file alone that has this text already, because Cargo would compile everything that includes it again.
+/// Says how much it has changed. Leaves a file alone that has this text already, because Cargo would compile
+/// everything that includes it again.
 pub fn write(topic: &Registration, name: &str, text: &str) {
-    let path = path(topic, name);
-    if fs::read_to_string(&path).is_ok_and(|stored| stored == text) {
+    let (path, stored) = (path(topic, name), read(topic, name));
+    if path.exists() && stored == text {
         return;
     }
     fs::write(&path, text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    let (gone, new) = (lines_only_in(&stored, text).count(), lines_only_in(text, &stored).count());
+    // Not `eprintln!`, whose output a test that passes would hide.
+    let _ = writeln!(io::stderr(), "UPDATE_GOLDEN has rewritten {}: {gone} lines gone, {new} new", path.display());
+}
+
+fn lines_only_in<'a>(one: &'a str, other: &'a str) -> impl Iterator<Item = &'a str> {
+    let known = BTreeSet::from_iter(other.lines());
+    one.lines().filter(move |line| !known.contains(line))
 }
 
 /// The command that approves the results of one of the topic's tests.
@@ -40,8 +51,7 @@ pub fn assert_approved(topic: &Registration, name: &str, text: &str, test: &str)
     }
     let approved = read(topic, name);
     let only_in = |one: &str, other: &str, sign: char| -> String {
-        let lines = one.lines().filter(|line| !other.lines().any(|known| known == *line));
-        lines.map(|line| format!("{sign} {line}\n")).collect()
+        lines_only_in(one, other).map(|line| format!("{sign} {line}\n")).collect()
     };
     assert!(
         approved == text,

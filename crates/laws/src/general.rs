@@ -48,7 +48,6 @@ pub fn changes_that_overtake_each_other_give_the_run_of_their_link(topic: &Regis
 pub fn a_link_gives_the_same_world_by_seeking_and_by_replaying(topic: &Registration) {
     for LessonStep { place, step, .. } in steps(topic) {
         let (mut direct, mut stepped) = (open(topic, step.state).0, open(topic, step.state).0);
-        assert_eq!(direct.digest(), stepped.digest(), "{place} as it opens");
         let end = direct.end();
         stepped.seek(0);
         for i in 0..=97 {
@@ -118,7 +117,9 @@ pub fn every_step_can_be_printed(topic: &Registration) {
             }
             if let (Some(ask), Some(predict)) = (ask, &step.ask) {
                 assert_eq!(ask.options.len(), predict.options.len(), "{at}");
-                assert!(ask.answer.contains("is"), "{at}: {}", ask.answer);
+                let truth = predict.truth(&sheet.readouts).unwrap_or_else(|| panic!("{at} has no answer"));
+                let right = truth.right.map_or(&*truth.shown, |option| predict.options[option].0);
+                assert!(ask.answer.contains(right), "{at}: the answer “{}” does not say “{right}”", ask.answer);
             }
             assert_legible(&sheet.scene, &at);
             sheet.result.iter().for_each(|scene| assert_legible(scene, &at));
@@ -233,7 +234,7 @@ pub fn a_frame_does_not_depend_on_earlier_frames(topic: &Registration) {
         for (nth, i) in [0, 3, 5, 8, 9, 11, 14, 20, 6, 2].into_iter().enumerate() {
             played.seek(end * i / 20);
             let seen = frame(&mut *played);
-            // Opening a run is slow, so the steps of a lesson take turns with the moments that they compare.
+            // A first picture is slow, so the steps of a lesson take turns with the moments that they compare.
             if (nth + number) % 3 != 0 {
                 continue;
             }

@@ -9,14 +9,15 @@ pub mod forms;
 pub mod general;
 pub mod golden;
 pub mod json;
-pub mod labels;
 pub mod memory;
 pub mod pastes;
+pub mod pictures;
 pub mod random;
 pub mod reference;
 pub mod released;
 pub mod runs;
 pub mod screen;
+pub mod shared_runs;
 pub mod steps;
 pub mod walks;
 
@@ -24,30 +25,49 @@ pub use json::Json;
 #[doc(hidden)]
 pub use {explainer::Player, serde_json::Value};
 
-/// Defines a test for each law, and the module `runs` with helpers for the topic's own tests. `walk_steps` is the length
+macro_rules! named {
+    ($($law:path),+ $(,)?) => { &[$((stringify!($law), $law)),+] };
+}
+
+/// The laws that look at the run of each lesson step. They are one test: see `shared_runs`.
+pub const LAWS_OF_STEPS: &[shared_runs::Law] = named![
+    general::no_lesson_has_a_mistake,
+    general::every_step_has_a_caption_and_a_clear_answer,
+    general::a_link_gives_the_same_world_by_seeking_and_by_replaying,
+    general::descriptions_follow_the_run,
+    general::every_step_can_be_printed,
+    general::a_step_that_mentions_a_chart_shows_it,
+    general::no_lesson_says_a_unit_twice,
+    general::every_scene_stays_in_its_frame_and_no_label_on_another,
+    general::a_frame_does_not_depend_on_earlier_frames,
+    general::every_action_in_the_picture_is_also_a_button,
+    general::every_door_in_a_picture_is_also_a_link,
+    general::every_offer_can_be_done_and_survives_its_link,
+    screen::every_steps_words_fit_their_places,
+    screen::every_control_changes_its_picture,
+    screen::no_step_tells_its_answer_before_the_question,
+    screen::every_question_has_its_readout,
+    screen::every_lesson_begins_with_little_to_see,
+    pictures::every_picture_fits_and_has_its_labels_clear,
+];
+
+/// Defines the tests of all laws, and the module `runs` with helpers for the topic's own tests. `walk_steps` is the length
 /// of the random walk, which should take a few seconds. `must_hold` is a `walks::MustHold`.
 #[macro_export]
 #[allow(clippy::crate_in_macro_def, reason = "`crate` is the topic's")]
 macro_rules! suite {
     (walk_steps: $steps:expr, must_hold: $must_hold:ident) => {
+        #[test]
+        fn the_steps_of_all_lessons_keep_the_laws() {
+            $crate::shared_runs::check(&crate::REGISTRATION, $crate::LAWS_OF_STEPS);
+        }
+
         $crate::suite! {
             general:
-                no_lesson_has_a_mistake,
-                every_step_has_a_caption_and_a_clear_answer,
-                a_link_gives_the_same_world_by_seeking_and_by_replaying,
                 changes_that_overtake_each_other_give_the_run_of_their_link,
                 runs_from_the_front_page_move,
-                descriptions_follow_the_run,
-                every_step_can_be_printed,
-                a_step_that_mentions_a_chart_shows_it,
-                no_lesson_says_a_unit_twice,
                 every_lesson_has_four_to_nine_steps_and_a_question,
-                every_scene_stays_in_its_frame_and_no_label_on_another,
-                a_frame_does_not_depend_on_earlier_frames,
                 pointing_at_a_thing_highlights_it,
-                every_action_in_the_picture_is_also_a_button,
-                every_door_in_a_picture_is_also_a_link,
-                every_offer_can_be_done_and_survives_its_link,
                 acting_in_the_past_keeps_the_other_branch,
                 studies_resume_from_found_results;
             random:
@@ -57,17 +77,8 @@ macro_rules! suite {
             forms:
                 any_row_of_commands_survives_its_link_and_can_be_undone;
             screen:
-                every_steps_picture_fits_its_place_and_can_be_read,
                 every_explainer_fits_the_place_it_has_in_explore,
-                every_steps_words_fit_their_places,
-                every_control_changes_its_picture,
-                no_text_begins_with_a_bare_readout,
-                no_step_tells_its_answer_before_the_question,
-                every_question_has_its_readout,
-                every_lesson_begins_with_little_to_see;
-            labels:
-                every_needed_label_has_room,
-                no_label_is_crossed_or_covered_at_rest;
+                no_text_begins_with_a_bare_readout;
             digests:
                 every_run_has_its_recorded_digest;
             golden:
@@ -77,8 +88,7 @@ macro_rules! suite {
             pastes:
                 every_paste_has_its_approved_answer;
             released:
-                every_released_link_opens_without_a_complaint,
-                released_links_show_the_same_runs;
+                released_links_open_and_show_the_same_values;
             bad_inputs:
                 every_bad_input_has_its_message;
             agreement:

@@ -19,7 +19,7 @@ const EXPLORE: [Screen; 3] = [Screen::EXPLORE, Screen { width: 500.0, ..Screen::
 
 /// The first fault of a picture: it is too large for its container, or has text that is too small, cut off, or on top
 /// of other text.
-fn fault(scene: &Scene, Screen { width, height, text, .. }: Screen) -> Option<String> {
+pub(crate) fn fault(scene: &Scene, Screen { width, height, text, .. }: Screen) -> Option<String> {
     if scene.height > height + 0.5 || (scene.width - width).abs() > 0.5 {
         return Some(format!("{}×{}", scene.width, scene.height));
     }
@@ -44,22 +44,6 @@ fn fault(scene: &Scene, Screen { width, height, text, .. }: Screen) -> Option<St
         known.push((bounds, text));
     }
     None
-}
-
-pub fn every_steps_picture_fits_its_place_and_can_be_read(topic: &Registration) {
-    let mut wrong = Vec::new();
-    for at in steps(topic) {
-        let desk = if at.step.charts.is_empty() { Screen::DESK } else { Screen::OVER_CHART };
-        for (mut player, when) in [(at.begun(), "begins"), (at.ended(), "ends")] {
-            let article = Screen::in_article(at.step);
-            for room in [desk, Screen::PHONE, Screen::PROJECTOR, article, Screen::ARTICLE_PHONE] {
-                if let Some(why) = fault(&snapshots::of_step(&mut *player, at.step, room), room) {
-                    wrong.push(format!("{} {when}, {room:?}: {why}", at.place));
-                }
-            }
-        }
-    }
-    assert_none(wrong);
 }
 
 /// At both ends of a slider and with each choice, the run keeps its actions and the picture can be read. Not all of these

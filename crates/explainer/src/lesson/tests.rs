@@ -173,7 +173,7 @@ proptest! {
         value in -1e6..1e6f64,
     ) {
         let [title, author, heading, question, label, text] = &Vec::from_iter(words.iter().map(|it| it.trim()))[..] else {
-            unreachable!()
+            panic!("six words were drawn")
         };
         let mut draft = parse(LESSON, "raft").unwrap();
         (draft.title, draft.author) = (title.to_string(), author.to_string());

@@ -13,7 +13,7 @@ use sim::history::History;
 const MOST_VERSIONS: usize = 200;
 
 /// Other versions of the reader's data. The nearest is the last of its list.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Versions<D> {
     earlier: Vec<D>,
     later: Vec<D>,

@@ -9,6 +9,7 @@ pub const MOST: usize = 1_000;
 /// are compared, and their copies in the worker that paints.
 const MOST_BYTES: usize = 32 << 20;
 
+#[derive(Clone)]
 pub struct Checkpoint<E: Explainer> {
     pub at: Micros,
     /// How many actions have been applied.
@@ -19,6 +20,7 @@ pub struct Checkpoint<E: Explainer> {
 }
 
 /// Sorted by time, from 0 to the end of the run. If worlds are large, some actions have no checkpoint.
+#[derive(Clone)]
 pub struct Checkpoints<E: Explainer>(Vec<Checkpoint<E>>);
 
 impl<E: Explainer> Checkpoints<E> {

@@ -61,6 +61,20 @@ impl<E: Explainer> Player for Session<E> {
     fn digest(&self) -> u64 {
         digest(&self.world)
     }
+    #[cfg(not(target_arch = "wasm32"))]
+    fn duplicate(&self) -> Box<dyn Player> {
+        Box::new(Session::<E> {
+            settings: self.settings.clone(),
+            data: self.data.clone(),
+            versions: self.versions.clone(),
+            history: self.history.clone(),
+            world: self.world.clone(),
+            checkpoints: self.checkpoints.clone(),
+            view_cache: E::ViewCache::default(),
+            pending: None,
+            ..*self
+        })
+    }
 }
 
 impl<E: Explainer> SettingsAccess for Session<E> {
