@@ -4,7 +4,7 @@
 use std::thread::sleep;
 use std::time::Duration;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result};
 use serde_json::json;
 
 use crate::page::{Page, equal};
@@ -18,8 +18,8 @@ crate::tests::tests![
     the_tooltip_follows_the_run,
 ];
 
-/// A script that makes painting on the page slow on any machine, so that a worker takes over. It keeps the worker's
-/// last pictures, and delays the moment at which the page notices the end of the run.
+/// A script that makes painting on the page slow on any machine, so that a worker takes over. `copyOf` returns the pixels
+/// of some canvases, laid on top of each other.
 const SLOW_PAINTING: &str = "
     const cleared = CanvasRenderingContext2D.prototype.clearRect;
     CanvasRenderingContext2D.prototype.clearRect = function (...all) {
@@ -35,17 +35,32 @@ const SLOW_PAINTING: &str = "
         on.fillRect(0, 0, copy.width, copy.height);
         canvases.forEach(canvas => on.drawImage(canvas, 0, 0));
         return on.getImageData(0, 0, copy.width, copy.height);
-    };
-    // While a worker paints, the page checks its clock every 250 ms, and sooner only when the run is about to end. The
-    // changed `setTimeout` delays the check at the end of the run by half a second.
-    const later = window.setTimeout, covered = () => document.querySelector('[data-covered]');
-    window.setTimeout = (run, ms, ...all) => later(run, ms < 250 && covered() ? ms + 500 : ms, ...all);
-    const removed = Element.prototype.remove;
-    window.last = [];
-    Element.prototype.remove = function () {
-        if (this.matches('.over')) window.last.push(copyOf([this]));
-        removed.call(this);
     };";
+
+/// When a run ends, the page removes the worker's canvases, often before they show its last picture. This script holds
+/// the page's timers back while a worker paints, until `release()`, so that the page does not notice the end.
+const HELD_TIMERS: &str = "
+    const later = window.setTimeout, cancel = window.clearTimeout, held = new Map();
+    window.setTimeout = (run, ms, ...all) => {
+        const isHeld = () => window.isHolding && document.querySelector('[data-covered]');
+        const id = later(() => isHeld() ? held.set(id, () => run(...all)) : run(...all), ms);
+        return id;
+    };
+    window.clearTimeout = (id) => (held.delete(id), cancel(id));
+    window.release = () => { window.isHolding = false; held.forEach(run => run()); held.clear(); };";
+
+/// `pictures(css)` copies the canvases that `css` finds in each picture. `apart(css)` counts, for each picture, the colour
+/// values that differ from those in `expected`.
+const COMPARING: &str = "
+    window.pictures = (css) => [...document.querySelectorAll('.stage')]
+        .map(stage => [...stage.querySelectorAll(css)]).filter(all => all.length).map(copyOf);
+    window.apart = (css) => pictures(css).map(({ width, data }, nth) => {
+        const was = expected[nth];
+        if (was.width !== width || was.data.length !== data.length) return data.length;
+        let count = 0;
+        for (let i = 0; i < data.length; i++) count += Math.abs(data[i] - was.data[i]) > 4;
+        return count;
+    });";
 const PAINTED_BY_WORKER: &str = ".stage-side .stage[data-covered]";
 
 fn play(page: &Page, link: &str) -> Result<()> {
@@ -55,34 +70,43 @@ fn play(page: &Page, link: &str) -> Result<()> {
     page.wait_for(PAINTED_BY_WORKER)
 }
 
+/// Waits until the canvases that `css` finds show another picture than now.
+fn wait_for_movement(page: &Page, css: &str) -> Result<()> {
+    page.run("window.look = () => document.querySelector(arguments[0]) && copyOf([...document.querySelectorAll(arguments[0])]).data; window.before = look()", &[json!(css)])?;
+    page.wait_until("look()?.some((value, i) => value !== before[i])").context("nothing moves")
+}
+
+/// Waits until the canvases that `css` finds show the two expected pictures. At the edge of a clipped area, a browser may
+/// draw a curve in slightly different shades. So a few colour values may differ.
+fn wait_for_the_expected_pictures(page: &Page, css: &str) -> Result<()> {
+    let apart = format!("apart({css:?})");
+    page.wait_until(&format!("{apart}.filter(values => values < 100).length === 2"))
+        .with_context(|| format!("too many colour values differ: {}", page.eval(&apart).unwrap_or_default()))
+}
+
 fn the_worker_s_last_picture_equals_the_page_s(page: &mut Page) -> Result<()> {
-    page.before_load(SLOW_PAINTING);
+    [SLOW_PAINTING, HELD_TIMERS, COMPARING].iter().for_each(|script| page.before_load(script));
     // The screen is large enough for all pictures, because browsers do not update canvases that are off the screen.
     page.size(1280, 1400)?;
-    for link in ["#/kafka?t=60", "#/kafka?follow=consumer-1&t=60"] {
-        play(page, link)?;
-        let moves =
-            "(async () => { const look = () => copyOf([...document.querySelectorAll('.stage-side .over')]).data.join();
-            const before = look(); await new Promise(done => setTimeout(done, 500)); return before !== look(); })()";
-        equal("something moves", page.eval(moves)?, json!(true))?;
-        // When the run ends, the page paints again instead of the worker.
+    for link in ["#/kafka?", "#/kafka?follow=consumer-1&"] {
+        page.open(&format!("{link}t=68.5"))?;
+        page.wait_for(".stage canvas[width]")?;
+        page.wait_text(".transport .t", "68.5 s")?;
+        page.settle()?;
+        page.run("window.expected = pictures('canvas'); window.isHolding = true", &[])?;
+
+        page.follow(&format!("{link}t=60"))?;
+        page.wait_text(".transport .t", "60.0 s")?;
+        page.click(".play")?;
+        page.wait_for(PAINTED_BY_WORKER)?;
+        wait_for_movement(page, ".stage-side .over")?;
+        wait_for_the_expected_pictures(page, ".over")?;
+
+        page.run("release()", &[])?;
         page.wait_gone(".over")?;
         page.wait_for(".play[aria-label=Play]")?;
         page.wait_text(".transport .t", "68.5 s")?;
-        let apart =
-            "(() => { const frames = [...document.querySelectorAll('.stage')].filter(it => it.querySelector('canvas'));
-            return last.slice(-2).map((was, i) => {
-                const now = copyOf([...frames[i].querySelectorAll('canvas')]);
-                if (was.width !== now.width || was.height !== now.height) return 'another size';
-                return now.data.filter((value, i) => Math.abs(value - was.data[i]) > 4).length;
-            }); })()";
-        // At the edge of a clipped area, a browser may draw a curve in slightly different shades. So a few colour
-        // values may differ between the worker's picture and the page's.
-        let apart: Vec<usize> = serde_json::from_value(page.eval(apart)?)?;
-        ensure!(
-            apart.len() == 2 && apart.iter().all(|values| *values < 100),
-            "too many colour values differ: {apart:?}"
-        );
+        wait_for_the_expected_pictures(page, "canvas")?;
     }
     page.assert_clean()
 }
@@ -142,9 +166,7 @@ fn the_page_paints_on_without_the_worker(page: &mut Page) -> Result<()> {
     play(page, "#/kafka?t=3")?;
     page.run("window.fail()", &[])?;
     page.wait_gone(".over")?;
-    let moves = "(async () => { const look = () => copyOf([document.querySelector('.stage-side .live')]).data.join();
-        const before = look(); await new Promise(done => setTimeout(done, 700)); return before !== look(); })()";
-    equal("something moves", page.eval(moves)?, json!(true))?;
+    wait_for_movement(page, ".stage-side .live")?;
     equal("canvases of a worker", page.count(".over")?, 0)?;
 
     page.before_load("delete HTMLCanvasElement.prototype.transferControlToOffscreen;");
@@ -152,7 +174,7 @@ fn the_page_paints_on_without_the_worker(page: &mut Page) -> Result<()> {
     page.wait_for(".stage canvas[width]")?;
     page.click(".play")?;
     sleep(Duration::from_millis(1_500));
-    equal("something moves without any", page.eval(moves)?, json!(true))?;
+    wait_for_movement(page, ".stage-side .live")?;
     equal("canvases for a worker", page.count(".over")?, 0)?;
     page.assert_clean()
 }
