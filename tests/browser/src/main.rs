@@ -1,6 +1,7 @@
 //! Tests of the built page in a real browser, over WebDriver.
 //!
 //! `cargo run -p browser-tests -- --dist dist [FILTER]` runs the tests whose name contains FILTER.
+//! `… -- --topics raft,kafka` leaves out the tests that never load these topics: see `loaded.rs`.
 //! `… -- --pictures` redraws the pictures in `assets/`.
 //! `… -- --dist dist bench` runs the page's benchmarks and prints JSON rows.
 //! `… -- --dist dist soak` runs each explainer for minutes and fails if its memory keeps growing: see `soak.rs`.
@@ -9,6 +10,7 @@ mod bench;
 mod browser;
 mod driver;
 mod keys;
+mod loaded;
 mod npm;
 mod page;
 mod pictures;
@@ -27,6 +29,7 @@ use std::thread;
 use std::time::Instant;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
+use moving_parts::explainers;
 
 use browser::Browser;
 use driver::Driver;
@@ -35,7 +38,7 @@ use soak::Soak;
 use tests::{Skipped, Test};
 
 const USAGE: &str = "usage: browser-tests [--dist DIR] [--browser chromium|firefox|webkit] [--install-missing] \
-                     [--if-installed] [--require] [--headed] [--list] [--pictures] \
+                     [--if-installed] [--require] [--headed] [--list] [--pictures] [--topics A,B] \
                      [FILTER | bench | soak [--minutes N] [--explainer NAME] [--seed N]]";
 
 struct Arguments {
@@ -50,6 +53,8 @@ struct Arguments {
     list: bool,
     pictures: bool,
     filter: String,
+    /// Run only the tests that may load one of these topics.
+    topics: Option<Vec<String>>,
     soak: Soak,
 }
 
@@ -75,6 +80,7 @@ fn arguments() -> Result<Arguments> {
         list: false,
         pictures: false,
         filter: String::new(),
+        topics: None,
         soak: Soak { minutes: 10.0, explainer: String::new(), seed: 1 },
     };
     let mut given = std::env::args().skip(1);
@@ -88,6 +94,7 @@ fn arguments() -> Result<Arguments> {
             "--headed" => parsed.headed = true,
             "--list" => parsed.list = true,
             "--pictures" => parsed.pictures = true,
+            "--topics" => parsed.topics = Some(topics(&given.next().context(USAGE)?)?),
             "--minutes" => parsed.soak.minutes = given.next().context(USAGE)?.parse().context(USAGE)?,
             "--explainer" => parsed.soak.explainer = given.next().context(USAGE)?,
             "--seed" => parsed.soak.seed = given.next().context(USAGE)?.parse().context(USAGE)?,
@@ -98,10 +105,18 @@ fn arguments() -> Result<Arguments> {
     Ok(parsed)
 }
 
+fn topics(list: &str) -> Result<Vec<String>> {
+    let known =
+        |slug: &str| explainers::find(slug).map(|_| slug.into()).with_context(|| format!("“{slug}” is no topic"));
+    list.split(',').map(known).collect()
+}
+
 /// Runs what the command line asks for, such as tests or benchmarks. Returns whether everything passed.
 fn run(arguments: Arguments) -> Result<bool> {
-    let named: Vec<&Test> = tests::all().filter(|test| test.name.contains(&arguments.filter)).collect();
-    let chosen: Vec<&Test> = named.iter().copied().filter(|test| test.on.contains(&arguments.browser)).collect();
+    let named = Vec::from_iter(tests::all().filter(|test| test.name.contains(&arguments.filter)));
+    let possible = Vec::from_iter(named.iter().filter(|test| test.on.contains(&arguments.browser)));
+    let is_affected = |test: &&Test| arguments.topics.as_ref().is_none_or(|topics| loaded::may_see(test, topics));
+    let chosen = Vec::from_iter(possible.iter().copied().filter(is_affected));
     if arguments.list {
         chosen.iter().for_each(|test| println!("{}", test.name));
         return Ok(true);
@@ -144,15 +159,18 @@ fn run(arguments: Arguments) -> Result<bool> {
         );
         return soak::run(&driver, &arguments.dist, &arguments.soak);
     }
-    // Only Chromium's driver allows several sessions at a time.
+    // Only Chromium's driver allows several sessions at a time. Tests often wait, so one more keeps the cores busy.
     let at_once = match arguments.browser {
-        Browser::Chromium if !arguments.headed => thread::available_parallelism().map_or(1, usize::from),
+        Browser::Chromium if !arguments.headed => thread::available_parallelism().map_or(1, usize::from) + 1,
         _ => 1,
     };
     let outcomes = run_all(&chosen, &driver, &arguments, at_once);
     let count = |wanted: Outcome| outcomes.iter().filter(|outcome| **outcome == wanted).count();
     let (passed, failed, skipped) = (count(Outcome::Passed), count(Outcome::Failed), count(Outcome::Skipped));
-    let others = named.len() - chosen.len();
+    let others = named.len() - possible.len();
+    if let Some(topics) = &arguments.topics {
+        println!("\n{} tests were left out, which never load {}", possible.len() - chosen.len(), topics.join(" or "));
+    }
     let browser = arguments.browser;
     println!("\n{passed} passed, {failed} failed, {skipped} skipped in {browser} ({others} are for other browsers)");
     Ok(failed == 0)
@@ -202,6 +220,7 @@ fn run_one(test: &Test, driver: &Driver, dist: &std::path::Path) -> Result<()> {
     let mut page = Page::new(driver, dist)?;
     let outcome = panic::catch_unwind(AssertUnwindSafe(|| (test.run)(&mut page)))
         .unwrap_or_else(|_| Err(anyhow!("the test panicked; its message is above")));
+    loaded::record(test, outcome.is_ok().then(|| page.topics()))?;
     outcome.map_err(|error| {
         if error.is::<Skipped>() {
             return error;

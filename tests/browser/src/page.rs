@@ -14,6 +14,7 @@ use static_server::Server;
 use crate::browser::{Browser, Surroundings};
 use crate::driver::{Driver, Session};
 use crate::keys::key_value;
+use crate::loaded::Topics;
 use crate::server::{self, Shared};
 
 /// The timeout for waiting on the page, long enough for a slow machine.
@@ -78,6 +79,11 @@ impl<'a> Page<'a> {
     pub fn serve(&mut self, dist: &Path, prefix: &str, port: u16) -> Result<()> {
         self.server = server::serve(dist, prefix, port, &self.shared)?;
         Ok(())
+    }
+
+    /// The topics whose files the browser has asked for.
+    pub fn topics(&self) -> Topics {
+        self.shared.topics()
     }
 
     pub fn port(&self) -> u16 {

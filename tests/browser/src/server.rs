@@ -13,6 +13,8 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE;
 use static_server::{Intercept, Server, Site};
 
+use crate::loaded::{self, Topics};
+
 /// State that outlives a server restart within a test: injected scripts, the origin added to the security policy, and
 /// the reports that pages send back.
 #[derive(Clone, Default)]
@@ -24,6 +26,8 @@ pub struct Shared {
     reports: Arc<Mutex<Vec<Report>>>,
     /// Whether the real service worker is served. Otherwise a stand-in keeps tests from storing the whole app.
     works_offline: Arc<AtomicBool>,
+    /// The topics whose files were asked for.
+    topics: Arc<Mutex<Topics>>,
 }
 
 /// An error, a warning or a request that `RECORDER` has noticed in a page.
@@ -61,9 +65,14 @@ impl Shared {
         std::mem::take(&mut *lock(&self.reports))
     }
 
+    pub fn topics(&self) -> Topics {
+        lock(&self.topics).clone()
+    }
+
     fn intercept(&self, dist: &Path) -> Intercept {
         let (shared, dist) = (self.clone(), dist.to_path_buf());
         Box::new(move |path| {
+            lock(&shared.topics).extend(loaded::topics_of(path));
             if path == FIRST {
                 return Some(("text/javascript; charset=utf-8", lock(&shared.first).clone()));
             }

@@ -32,6 +32,7 @@ mod smoke;
 mod storage;
 mod store;
 mod told;
+mod topics;
 mod touching;
 mod tour;
 mod transactions;
@@ -45,9 +46,13 @@ use moving_parts::explainers::{Entry, REGISTRY};
 use crate::browser::Browser;
 use crate::page::Page;
 
+type Run = dyn Fn(&mut Page) -> Result<()> + Sync;
+
 pub struct Test {
-    pub name: &'static str,
-    pub run: fn(&mut Page) -> Result<()>,
+    pub name: String,
+    /// The file that has the test.
+    pub source: &'static str,
+    pub run: Box<Run>,
     /// The browsers in which the test can run.
     pub on: &'static [Browser],
 }
@@ -68,16 +73,14 @@ impl std::error::Error for Skipped {}
 /// can only run in some browsers, it names them: `tests![loads on [Chromium, Firefox]]`.
 macro_rules! tests {
     ($($run:ident $(on [$($browser:ident),*])?),* $(,)?) => {
-        pub const TESTS: &[crate::tests::Test] = &[$(crate::tests::Test {
-            name: {
-                // `module_path!` returns `browser_tests::tests::FILE`. The name of a test leaves out the first two
-                // parts.
-                const NAME: &str = concat!(module_path!(), "::", stringify!($run));
-                NAME.split_at("browser_tests::tests::".len()).1
-            },
-            run: $run,
-            on: crate::tests::tests!(@on $([$($browser),*])?),
-        }),*];
+        pub fn tests() -> Vec<crate::tests::Test> {
+            vec![$(crate::tests::Test {
+                name: format!("{}::{}", module_path!().trim_start_matches("browser_tests::tests::"), stringify!($run)),
+                source: file!(),
+                run: Box::new($run),
+                on: crate::tests::tests!(@on $([$($browser),*])?),
+            }),*]
+        }
     };
     (@on) => { crate::browser::ALL };
     (@on [$($browser:ident),*]) => { &[$(crate::browser::Browser::$browser),*] };
@@ -85,50 +88,51 @@ macro_rules! tests {
 use tests;
 
 /// Three representative explainers for browser tests: one with its diagram beside the main picture, one with it under
-/// the play bar, and a calculator. `tests/laws.rs` tests every explainer without a browser.
+/// the play bar, and a calculator. The laws test every explainer without a browser.
 pub fn sample_explainers() -> impl Iterator<Item = &'static Entry> {
     REGISTRY.iter().filter(|entry| ["quorum", "kafka", "capacity"].contains(&entry.meta.slug))
 }
 
-/// All tests, slowest first, so that parallel browsers finish at about the same time.
-pub fn all() -> impl Iterator<Item = &'static Test> {
+/// All tests. Files with slow tests come first, so that parallel browsers finish at about the same time.
+pub fn all() -> impl Iterator<Item = Test> {
     [
-        places::TESTS,
-        keyboard::TESTS,
-        article::TESTS,
-        touching::TESTS,
-        kits::TESTS,
-        storage::TESTS,
-        transactions::TESTS,
-        typing::TESTS,
-        designs::TESTS,
-        forms::TESTS,
-        tour::TESTS,
-        errors::TESTS,
-        fields::TESTS,
-        pastes::TESTS,
-        ring::TESTS,
-        played::TESTS,
-        pictures::TESTS,
-        told::TESTS,
-        offline::TESTS,
-        package::TESTS,
-        lessons::TESTS,
-        own_lessons::TESTS,
-        courses::TESTS,
-        class::TESTS,
-        cache::TESTS,
-        kafka::TESTS,
-        embed::TESTS,
-        front::TESTS,
-        export::TESTS,
-        store::TESTS,
-        calculator::TESTS,
-        quorum::TESTS,
-        smoke::TESTS,
-        loading::TESTS,
-        harness::TESTS,
+        errors::tests,
+        package::tests,
+        places::tests,
+        keyboard::tests,
+        offline::tests,
+        played::tests,
+        told::tests,
+        article::tests,
+        touching::tests,
+        kits::tests,
+        storage::tests,
+        transactions::tests,
+        typing::tests,
+        designs::tests,
+        forms::tests,
+        tour::tests,
+        fields::tests,
+        pastes::tests,
+        topics::tests,
+        ring::tests,
+        pictures::tests,
+        lessons::tests,
+        own_lessons::tests,
+        courses::tests,
+        class::tests,
+        cache::tests,
+        kafka::tests,
+        embed::tests,
+        front::tests,
+        export::tests,
+        store::tests,
+        calculator::tests,
+        quorum::tests,
+        smoke::tests,
+        loading::tests,
+        harness::tests,
     ]
     .into_iter()
-    .flatten()
+    .flat_map(|tests| tests())
 }

@@ -1,6 +1,6 @@
 //! Accessibility and layout checks for every view: front page, explainers, dialogs, presentation, handout and embedded
 //! figure. axe-core checks names, roles, contrast and headings in both themes. A script checks the layout on a phone
-//! and at 200% zoom. `tests/laws.rs` and `tests/screen.rs` check the explainers' own pictures and texts.
+//! and at 200% zoom. The laws check the explainers' own pictures and texts.
 
 use std::fs;
 

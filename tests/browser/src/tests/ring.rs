@@ -7,8 +7,6 @@ use serde_json::json;
 use crate::page::{Page, copied, equal};
 
 crate::tests::tests![
-    pictures_equal_native_ones,
-    runs_equal_native_ones,
     nothing_is_painted_while_nothing_moves,
     a_join_has_a_caption_figures_and_a_link,
     acting_in_the_past_keeps_both_runs,
@@ -34,51 +32,6 @@ crate::tests::tests![
 
 /// 1,000 keys on five servers, paused. A link that only names the explainer plays the shop.
 const DEFAULT_RUN: &str = "#/hash-ring?t=0";
-
-/// The same link gives the same run in the browser and in native code, bit for bit.
-fn runs_equal_native_ones(page: &mut Page) -> Result<()> {
-    page.open("")?;
-    page.wait_until("!!window.movingParts")?;
-    // A pure test keeps these files equal to the native digests. This program is not optimised, and would take minutes.
-    let mut recorded = String::new();
-    for entry in moving_parts::explainers::REGISTRY {
-        let folder = moving_parts::explainers::topic_folder(entry.meta.slug);
-        recorded += &std::fs::read_to_string(folder.join("tests/digests.txt")).context(entry.meta.slug)?;
-    }
-    let recorded = recorded.lines().filter_map(|line| line.rsplit_once(' '));
-    let (links, native): (Vec<&str>, Vec<&str>) = recorded.unzip();
-    ensure!(links.len() > 100, "only {} links", links.len());
-    for (some, native) in links.chunks(10).zip(native.chunks(10)) {
-        let digests =
-            "const all = []; for (const link of arguments[0]) all.push(await movingParts.digest(link)); return all";
-        let digests = page.run(&format!("return (async () => {{ {digests} }})()"), &[json!(some)])?;
-        let digests: Vec<String> = serde_json::from_value(digests)?;
-        equal("digests", digests.len(), some.len())?;
-        for ((link, native), in_browser) in some.iter().zip(native).zip(&digests) {
-            equal(link, in_browser.as_str(), native)?;
-        }
-    }
-    page.assert_clean()
-}
-
-/// The pure tests are compiled with few optimisations, so only this test notices when an optimisation of the release
-/// build changes a picture. LLVM's IPSCCP does that to some functions that pass a parameter to themselves in an earlier
-/// position: https://github.com/llvm/llvm-project/issues/219503.
-fn pictures_equal_native_ones(page: &mut Page) -> Result<()> {
-    page.open("")?;
-    page.wait_until("!!window.movingParts")?;
-    for slug in moving_parts::explainers::REGISTRY.iter().map(|entry| entry.meta.slug) {
-        let list = moving_parts::explainers::topic_folder(slug).join("tests/golden/pictures.txt");
-        let list = std::fs::read_to_string(list).context(slug)?;
-        let native = Vec::from_iter(list.lines().filter(|line| !line.starts_with(' ')));
-        let drawn = page.run("return movingParts.pictures(arguments[0])", &[json!(slug)])?;
-        let drawn = Vec::from_iter(drawn.as_str().unwrap_or_default().lines());
-        let other = Vec::from_iter(drawn.iter().filter(|heading| !native.contains(heading)));
-        ensure!(other.is_empty(), "{slug}: the browser draws these pictures differently: {other:?}");
-        equal(slug, drawn.len(), native.len())?;
-    }
-    page.assert_clean()
-}
 
 fn paints(page: &Page) -> Result<u64> {
     Ok(page.eval("window.paints")?.as_u64().unwrap_or(0))

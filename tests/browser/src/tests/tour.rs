@@ -8,7 +8,7 @@ use super::sample_explainers;
 use crate::page::{Page, equal};
 
 // The lesson test skips Chromium, where `keyboard.rs` already covers lessons.
-crate::tests::tests![every_explainer, a_lesson_from_start_to_end on [Firefox, Webkit]];
+crate::tests::tests![the_front_page_shows_every_topic, a_lesson_from_start_to_end on [Firefox, Webkit]];
 
 /// A JavaScript expression for the number of empty pictures: those whose canvases together have only one colour.
 const BLANK: &str = "[...document.querySelectorAll('.stage-card .stage')].filter(stage => {
@@ -59,50 +59,8 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
     Ok(())
 }
 
-/// A JavaScript expression for the descriptions of all pictures, and for the number of canvases that have no
-/// description but are not hidden from screen readers either.
-const DESCRIPTIONS: &str = "[[...document.querySelectorAll('canvas[role=img]')].map(it => it.getAttribute('aria-label') ?? ''),
-    [...document.querySelectorAll('canvas')].filter(it => it.getAttribute('role') !== 'img' && it.getAttribute('aria-hidden') !== 'true').length]";
-
-/// Visits each explainer once, for the checks that need a browser. `tests/laws.rs` and `tests/screen.rs` check
-/// everything else without a browser, so a new explainer costs only seconds here.
-fn every_explainer(page: &mut Page) -> Result<()> {
+fn the_front_page_shows_every_topic(page: &mut Page) -> Result<()> {
     page.open("")?;
     page.wait_until(&format!("document.querySelectorAll('.exhibit').length === {}", REGISTRY.len()))?;
-    for entry in REGISTRY {
-        let (slug, meta) = (entry.meta.slug, entry.meta);
-        let started = std::time::Instant::now();
-        page.open(&format!("{slug}.html"))?;
-        page.wait_text(".reading h1", meta.title)?;
-        page.wait_for(".frame canvas[width]")?;
-        page.click(".to-explore")?;
-        looks_right(page, slug)?;
-        if slug == "design" {
-            // The tabs move aside when the tools of the board arrive.
-            page.wait_for(".board-bar")?;
-        }
-        page.charts()?;
-        equal("title", page.title()?, format!("{} · Moving Parts", meta.title))?;
-        equal("claim", page.attribute("meta[name=description]", "content")?, Some(meta.claim.into()))?;
-        // An interview has figures only once it has begun.
-        page.wait_for(if slug == "interview" { ".figures:empty + .no-figures" } else { ".figures .fig" })?;
-        page.settle()?;
-        let (texts, mute): (Vec<String>, u64) = serde_json::from_value(page.eval(DESCRIPTIONS)?)?;
-        equal("canvases without a description", mute, 0)?;
-        for text in &texts {
-            ensure!(text.chars().count() >= 30 && text.trim_end().ends_with(['.', ')', '!']), "{slug}: {text:?}");
-        }
-        if page.count(".transport .play")? > 0 {
-            page.click(".transport .play")?;
-            page.wait_until("document.querySelector('.scrub input').value > 0")?;
-        }
-        if page.count("[data-tab=Settings]")? > 0 {
-            page.menu("Compare")?;
-            page.wait_until("document.querySelectorAll('.stage-side').length === 2")?;
-            looks_right(page, slug)?;
-        }
-        page.assert_clean()?;
-        println!("    {slug}: {:.1} s", started.elapsed().as_secs_f64());
-    }
-    Ok(())
+    page.assert_clean()
 }
