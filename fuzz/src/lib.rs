@@ -2,6 +2,9 @@
 //! `cargo fuzz` searches for inputs that fail, and `tests/fuzz.rs` runs each target on a limited number of random
 //! inputs.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
 use moving_parts::draw::scene::Scene;
 use moving_parts::explainers::paste::Paste;
 use moving_parts::explainers::{Entry, Import, Imported, Player, REGISTRY, View, find, imports};
@@ -175,7 +178,7 @@ fn queries() -> Vec<Vec<u8>> {
 
 fn actions() -> Vec<Vec<u8>> {
     let opened = REGISTRY.iter().flat_map(|entry| open(entry, "").0.offers());
-    opened.map(|offer| offer.act.into_bytes()).collect()
+    Vec::from_iter(BTreeSet::from_iter(opened.map(|offer| offer.act.into_bytes())))
 }
 
 /// The example texts that a calculator offers.
@@ -300,17 +303,19 @@ fn query(bytes: &[u8]) {
 /// unchanged.
 fn action(bytes: &[u8]) {
     thread_local! {
-        /// A default run of each explainer. Opening one is slow, and a refused action leaves it unchanged.
-        static PLAYERS: std::cell::RefCell<Vec<Box<dyn Player>>> =
-            Vec::from_iter(REGISTRY.iter().map(|entry| open(entry, "").0)).into();
+        /// A default run of each explainer, with its digest. Opening one is slow, and a refused action leaves it
+        /// unchanged.
+        static PLAYERS: RefCell<Vec<(u64, Box<dyn Player>)>> = {
+            let players = REGISTRY.iter().map(|entry| open(entry, "").0);
+            RefCell::new(players.map(|player| (player.digest(), player)).collect())
+        };
     }
     let text = String::from_utf8_lossy(bytes);
     PLAYERS.with_borrow_mut(|players| {
-        for (entry, player) in REGISTRY.iter().zip(players) {
-            let before = player.digest();
+        for (entry, (digest, player)) in REGISTRY.iter().zip(players) {
             match player.act(&text) {
                 Ok(()) => assert_link_opens_same_run(entry, &*std::mem::replace(player, open(entry, "").0)),
-                Err(why) => assert!(!why.is_empty() && player.digest() == before, "{text}: {why}"),
+                Err(why) => assert!(!why.is_empty() && player.digest() == *digest, "{text}: {why}"),
             }
         }
     });

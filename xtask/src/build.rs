@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 
 use crate::{single, site};
 
@@ -23,26 +23,20 @@ pub struct Build {
     /// Fail if an embedded figure downloads more than benches/figures.txt allows
     #[clap(long)]
     limits: bool,
-    #[clap(skip)]
-    native: Option<PathBuf>,
 }
 
 impl Build {
-    /// The release with everything that the tests look at. `native` is the compiled `src/native`.
-    pub fn for_tests(out: PathBuf, native: PathBuf) -> Build {
-        Build { out, dev: false, url: String::new(), single_file: true, limits: true, native: Some(native) }
-    }
-
     pub fn run(self) -> Result<()> {
-        let Build { out, dev, url, single_file, limits, native } = self;
+        let Build { out, dev, url, single_file, limits } = self;
         let profile = if dev { site::Profile::Quick } else { site::Profile::Release };
         let without_url = url.is_empty();
-        let options = site::Options { url, single_file, native, ..site::Options::new(profile) };
+        let options = site::Options { url, single_file, ..site::Options::new(profile) };
         let (built, report) = site::build(&options, &out)?;
         if !dev {
             println!("\n{}\nThe files are in {}", report.table(), out.display());
-            let too_large = if limits { report.too_large()? } else { Vec::new() };
-            ensure!(too_large.is_empty(), "{}", too_large.join("; "));
+            if limits {
+                report.ensure_within_limits()?;
+            }
         }
         if let Some(file) = built.files.get(single::NAME) {
             println!("{} contains the whole app in {} bytes", out.join(single::NAME).display(), file.len());

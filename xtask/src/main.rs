@@ -1,17 +1,17 @@
 //! `cargo xtask COMMAND`: everything between a fresh clone and a reader's browser.
 
-mod background;
 mod bench;
 mod build;
+mod commands;
 mod glue;
 mod hashing;
 mod licences;
 mod linker;
-mod lint;
 mod modules;
 mod new_topic;
 mod offline;
 mod package;
+mod packer;
 mod progress;
 mod serve;
 mod sheet;
@@ -21,6 +21,7 @@ mod sizes;
 mod testing;
 mod toolchain;
 mod truth;
+mod waited;
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -90,12 +91,12 @@ fn run(command: Command) -> Result<()> {
         Command::New { name } => new_topic::create(&name),
         Command::Sheet(sheet) => sheet.run(),
         Command::Pictures => {
-            testing::cargo(&[&testing::BROWSER_TESTS[..], &["--install-missing", "--pictures"]].concat())
+            commands::cargo(&[&testing::BROWSER_TESTS[..], &["--install-missing", "--pictures"]].concat())
         }
         Command::Soak { minutes, explainer, seed } => {
             site::build(&site::Options::new(site::Profile::Release), Path::new("dist"))?;
             let options = ["soak", "--minutes", &minutes, "--explainer", &explainer, "--seed", &seed];
-            testing::cargo(&[&testing::BROWSER_TESTS[..], &["--install-missing", "--dist", "dist"], &options].concat())
+            commands::cargo(&[&testing::BROWSER_TESTS[..], &["--install-missing", "--dist", "dist"], &options].concat())
         }
         Command::Figures => {
             let out = toolchain::metadata().target_directory.join("figures");

@@ -38,13 +38,17 @@ pub fn compiled_file(package: &str, profile: Profile) -> PathBuf {
     folder.join(package.replace('-', "_")).with_extension("wasm").into()
 }
 
+/// The arguments of `cargo build` that make this file.
+pub fn library(package: &str, profile: Profile) -> [&str; 7] {
+    ["--profile", profile.name(), "--package", package, "--lib", "--target", toolchain::TARGET]
+}
+
 pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<App> {
     toolchain::ensure_wasm_target()?;
     let mut cargo = Command::new("cargo");
     // This tool's own tests are compiled with clippy, which leaves out some optimizations.
     cargo.env_remove(testing::COMPILER);
-    let library = ["--profile", profile.name(), "--package", package, "--lib", "--target", toolchain::TARGET];
-    progress.cargo_build(cargo, &library)?;
+    progress.cargo_build(cargo, &library(package, profile))?;
     let whole = compiled_file(package, profile);
     let out = &whole.with_file_name("chunks").join(package);
     let whole = fs::read(&whole).with_context(|| format!("could not read {}", whole.display()))?;

@@ -1,19 +1,14 @@
 //! `cargo xtask package`: the built site as an npm package and as a zip file.
 
-use std::collections::BTreeMap;
-use std::fs::{self, File};
-use std::io::Write;
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
-use flate2::{Compression, write::GzEncoder};
 use serde_json::Value;
-use zip::{ZipWriter, write::SimpleFileOptions};
 
-use crate::site::{self, Options, Profile};
+use crate::packer::Packer;
+use crate::site::{self, Files, Options, Profile};
 use crate::{licences, single, toolchain};
-
-type Files = BTreeMap<String, Vec<u8>>;
 
 const SITE: &str = "dist";
 /// The licence file is inside `dist`, so that every copy of the site includes it.
@@ -51,8 +46,10 @@ impl Package {
         fs::create_dir_all(&self.out)?;
         let name = format!("moving-parts-{version}");
         let [tgz, zip] = ["tgz", "zip"].map(|ending| self.out.join(format!("{name}.{ending}")));
-        write_tgz(&files, &tgz).with_context(|| format!("could not write {}", tgz.display()))?;
-        write_zip(&files, &name, &zip).with_context(|| format!("could not write {}", zip.display()))?;
+        let packer = Packer::compile()?;
+        for (file, archive) in [(&tgz, packer.tgz("package", &files)?), (&zip, packer.zip(&name, &files)?)] {
+            fs::write(file, archive).with_context(|| format!("could not write {}", file.display()))?;
+        }
         println!("{}\n{}", tgz.display(), zip.display());
         Ok(())
     }
@@ -71,26 +68,4 @@ fn listed_files(manifest: &Value, built: &Path) -> Result<Files> {
         }
     }
     Ok(files)
-}
-
-fn write_tgz(files: &Files, to: &Path) -> Result<()> {
-    let mut archive = tar::Builder::new(GzEncoder::new(File::create(to)?, Compression::default()));
-    for (name, bytes) in files {
-        let mut header = tar::Header::new_ustar();
-        header.set_size(bytes.len() as u64);
-        header.set_mode(if bytes.starts_with(b"#!") { 0o755 } else { 0o644 });
-        archive.append_data(&mut header, format!("package/{name}"), &bytes[..])?;
-    }
-    archive.into_inner()?.finish()?;
-    Ok(())
-}
-
-fn write_zip(files: &Files, folder: &str, to: &Path) -> Result<()> {
-    let mut archive = ZipWriter::new(File::create(to)?);
-    for (name, bytes) in files {
-        archive.start_file(format!("{folder}/{name}"), SimpleFileOptions::default())?;
-        archive.write_all(bytes)?;
-    }
-    archive.finish()?;
-    Ok(())
 }

@@ -5,8 +5,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 
+use crate::commands::git;
 use crate::site::Topics;
 use crate::toolchain;
 
@@ -50,12 +51,6 @@ impl Sheet {
         }
         Ok(())
     }
-}
-
-fn git(arguments: &[&str]) -> Result<String> {
-    let output = Command::new("git").args(arguments).stderr(Stdio::inherit()).output().context("could not run git")?;
-    ensure!(output.status.success(), "`git {}` failed", arguments.join(" "));
-    Ok(String::from_utf8_lossy(&output.stdout).trim().into())
 }
 
 /// Draws the pictures of a commit into `sheets/COMMIT`, unless they are there already.

@@ -1,26 +1,26 @@
 //! Builds the single file that contains the whole app and opens from a disk without a network.
 
 use std::collections::BTreeMap;
-use std::io::Write;
 
 use anyhow::{Context, Result, ensure};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use lzma_rust2::{LzmaOptions, LzmaWriter};
 use sha2::{Digest, Sha256};
+
+use crate::packer::Packer;
 
 pub const NAME: &str = "moving-parts.html";
 const PROGRAM: &str = include_str!("single.js");
 
 /// Makes the single file from `files`, whose names have no hashes yet.
-pub fn file(files: &BTreeMap<String, Vec<u8>>) -> Result<String> {
+pub fn file(files: &BTreeMap<String, Vec<u8>>, packer: &Packer) -> Result<String> {
     let text = |name: &str| -> Result<&str> {
         let bytes = files.get(name).with_context(|| format!("there is no {name}"))?;
         Ok(std::str::from_utf8(bytes)?)
     };
     let packed_files = packed_files(files);
     let list: Vec<(&String, usize)> = packed_files.iter().map(|(name, bytes)| (*name, bytes.len())).collect();
-    let packed = compressed(&packed_files.iter().flat_map(|(_, bytes)| bytes.iter().copied()).collect::<Vec<u8>>())?;
+    let packed = packer.lzma(&Vec::from_iter(packed_files.iter().map(|(_, bytes)| &bytes[..])).concat())?;
 
     let mut program = PROGRAM.to_string();
     for (old, new) in [
@@ -114,14 +114,6 @@ fn app(script: &str) -> Result<String> {
         out.push('\n');
     }
     Ok(out)
-}
-
-fn compressed(bytes: &[u8]) -> Result<Vec<u8>> {
-    let mut options = LzmaOptions::with_preset(9);
-    (options.lc, options.lp, options.pb, options.nice_len) = (3, 0, 0, 273);
-    let mut writer = LzmaWriter::new_no_header(Vec::new(), &options, false)?;
-    writer.write_all(bytes)?;
-    Ok(writer.finish()?)
 }
 
 /// Encodes bytes in base 93 (printable ASCII except space and `<`): two characters per 13 bits, lowest bits first.

@@ -9,8 +9,9 @@ use std::thread;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use cargo_metadata::camino::Utf8PathBuf;
 
+use crate::packer::Packer;
 use crate::progress::Progress;
-use crate::{glue, hashing, modules, offline, single, sizes, testing, toolchain};
+use crate::{commands, glue, hashing, modules, offline, single, sizes, toolchain};
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Profile {
@@ -140,12 +141,16 @@ pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
         let pages = scope.spawn(|| pages(options));
         (modules::compile(options.topics.package(), options.profile, &options.progress), pages.join())
     });
-    let mut site = assemble(&app?, pages.map_err(|_| anyhow!("writing the pages panicked"))??, options)?;
-    let mut report = sizes::Report::default();
-    if options.profile == Profile::Release {
-        report = sizes::measure(&site);
-        site.files.insert(sizes::FIGURES.into(), report.for_share_dialog().into_bytes());
-    }
+    let (app, pages) = (app?, pages.map_err(|_| anyhow!("writing the pages panicked"))??);
+    let (site, report) = thread::scope(|scope| {
+        let single_file = options.single_file.then(|| scope.spawn(|| single_file(&app, &pages)));
+        let (mut site, report) = assemble(&app, pages.clone(), options)?;
+        if let Some(file) = single_file {
+            let file = file.join().map_err(|_| anyhow!("making the single file panicked"))??;
+            site.files.insert(single::NAME.into(), file.into_bytes());
+        }
+        anyhow::Ok((site, report))
+    })?;
     write(&site, out)?;
     Ok((site, report))
 }
@@ -165,7 +170,7 @@ fn pages(options: &Options) -> Result<Files> {
         options.progress.cargo_build(Command::new("cargo"), &topics.native_program())?;
     }
     let run = |arguments: &[&str]| match &options.native {
-        Some(program) => testing::run(Command::new(program).args(arguments)),
+        Some(program) => commands::run(Command::new(program).args(arguments)),
         None => native(topics, arguments),
     };
     run(&["lessons", &format!("{folder}/lessons")])?;
@@ -213,18 +218,22 @@ pub fn refresh_lessons(out: &Path, changed: &BTreeSet<&str>) -> Result<()> {
 }
 
 /// Adds the compiled app to the files from `pages`.
-fn assemble(app: &modules::App, mut files: Files, options: &Options) -> Result<Site> {
-    let single = options
-        .single_file
-        .then(|| single::file(&files.clone().into_iter().chain(app.whole()?).collect()))
-        .transpose()?;
+fn assemble(app: &modules::App, mut files: Files, options: &Options) -> Result<(Site, sizes::Report)> {
     let (program, modules) =
         if options.profile == Profile::Release { app.in_modules()? } else { (app.whole()?, modules::Modules::new()) };
     files.extend(program);
     let mut site = hashing::with_hashed_names(files, &modules)?;
     offline::finish(&mut site, options.works_offline)?;
-    site.files.extend(single.map(|file| (single::NAME.to_string(), file.into_bytes())));
-    Ok(site)
+    let mut report = sizes::Report::default();
+    if options.profile == Profile::Release {
+        report = sizes::measure(&site, &Packer::compile()?)?;
+        site.files.insert(sizes::FIGURES.into(), report.for_share_dialog().into_bytes());
+    }
+    Ok((site, report))
+}
+
+fn single_file(app: &modules::App, pages: &Files) -> Result<String> {
+    single::file(&pages.clone().into_iter().chain(app.whole()?).collect(), &Packer::compile()?)
 }
 
 /// Refuses a folder with files that are not an earlier build, because the new build deletes the folder's content.

@@ -5,10 +5,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::thread;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use crate::hashing::without_hash;
 use crate::linker::plan::{EXTRAS, FIGURE, FRONT};
+use crate::packer::Packer;
 use crate::site::Site;
 
 /// How many compressed bytes a figure of each explainer may download.
@@ -43,7 +44,7 @@ struct Figure {
     with_lesson: usize,
 }
 
-pub fn measure(site: &Site) -> Report {
+pub fn measure(site: &Site, packer: &Packer) -> Result<Report> {
     let files_of = |module: &str| -> BTreeSet<&str> {
         site.modules.get(module).into_iter().flatten().map(String::as_str).collect()
     };
@@ -68,15 +69,15 @@ pub fn measure(site: &Site) -> Report {
     // Compressing all files would take a minute longer.
     let measured =
         figures.iter().flat_map(|(_, _, with_lesson)| with_lesson).chain(&first_load).chain(&editor).copied().collect();
-    let sizes = brotli_sizes(site, &measured);
+    let sizes = brotli_sizes(site, &measured, packer)?;
     let total = |names: &BTreeSet<&str>| names.iter().filter_map(|name| sizes.get(name)).sum();
     let figure = |(slug, plain, with_lesson)| Figure { slug, plain: total(&plain), with_lesson: total(&with_lesson) };
-    Report {
+    Ok(Report {
         first_load: total(&first_load),
         shared: total(&shared),
         editor: total(&editor),
         figures: figures.into_iter().map(figure).collect(),
-    }
+    })
 }
 
 impl Report {
@@ -100,9 +101,11 @@ impl Report {
         self.figures.iter().map(line).collect()
     }
 
-    /// A sentence for each figure that is larger than `LIMITS` allows.
-    pub fn too_large(&self) -> Result<Vec<String>> {
-        Ok(self.larger_than(&std::fs::read_to_string(LIMITS).context(LIMITS)?))
+    /// Fails with a sentence for each figure that is larger than `LIMITS` allows.
+    pub fn ensure_within_limits(&self) -> Result<()> {
+        let too_large = self.larger_than(&std::fs::read_to_string(LIMITS).context(LIMITS)?);
+        ensure!(too_large.is_empty(), "{}", too_large.join("; "));
+        Ok(())
     }
 
     fn larger_than(&self, limits: &str) -> Vec<String> {
@@ -118,26 +121,20 @@ impl Report {
 }
 
 /// Compresses files in parallel, because each takes about a second.
-fn brotli_sizes<'a>(site: &Site, names: &BTreeSet<&'a str>) -> BTreeMap<&'a str, usize> {
+fn brotli_sizes<'a>(site: &Site, names: &BTreeSet<&'a str>, packer: &Packer) -> Result<BTreeMap<&'a str, usize>> {
     let files = Vec::from_iter(names.iter().filter_map(|name| Some((*name, site.files.get(*name)?))));
-    let (next, done) = (AtomicUsize::new(0), Mutex::new(BTreeMap::new()));
+    let (next, done) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
             scope.spawn(|| {
                 while let Some((name, bytes)) = files.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    let size = brotli_size(bytes);
-                    done.lock().unwrap_or_else(PoisonError::into_inner).insert(*name, size);
+                    let size = packer.brotli(bytes).map(|packed| (*name, packed.len()));
+                    done.lock().unwrap_or_else(PoisonError::into_inner).push(size);
                 }
             });
         }
     });
-    done.into_inner().unwrap_or_else(PoisonError::into_inner)
-}
-
-fn brotli_size(mut bytes: &[u8]) -> usize {
-    let options = brotli::enc::BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
-    // Neither a slice nor the sink can fail.
-    brotli::BrotliCompress(&mut bytes, &mut std::io::sink(), &options).unwrap_or(0)
+    done.into_inner().unwrap_or_else(PoisonError::into_inner).into_iter().collect()
 }
 
 #[cfg(test)]

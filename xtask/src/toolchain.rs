@@ -12,8 +12,12 @@ pub const TARGET: &str = "wasm32-unknown-unknown";
 /// Where this workspace and its `target` folder are.
 pub fn metadata() -> &'static Metadata {
     static METADATA: LazyLock<Metadata> = LazyLock::new(|| {
-        let found = MetadataCommand::new().no_deps().exec();
-        found.unwrap_or_else(|why| panic!("could not run `cargo metadata`: {why}"))
+        let read = |folder: &str| {
+            let found = MetadataCommand::new().no_deps().current_dir(folder).exec();
+            found.unwrap_or_else(|why| panic!("could not run `cargo metadata`: {why}"))
+        };
+        // In a package's folder, Cargo takes only that package for the default members.
+        read(read(".").workspace_root.as_str())
     });
     &METADATA
 }

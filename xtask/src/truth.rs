@@ -6,8 +6,8 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail, ensure};
 
+use crate::commands::run;
 use crate::site::read_tree;
-use crate::testing::run;
 use crate::toolchain;
 
 const SCRIPT: &str = "recorder/record.py";

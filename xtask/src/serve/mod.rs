@@ -10,16 +10,17 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow};
 use static_server::{Server, Site};
 
 use crate::progress::{Count, Progress};
 use crate::site::{self, Options, Profile, Topics};
+use crate::waited::Waited;
 use crate::{modules, toolchain};
 use status::Status;
-use terminal::{ProgressLine, minutes_and_seconds};
+use terminal::ProgressLine;
 
 #[derive(clap::Parser)]
 pub struct Serve {
@@ -42,7 +43,7 @@ pub struct Serve {
 
 impl Serve {
     pub fn run(self) -> Result<()> {
-        let started = Instant::now();
+        let waited = Waited::since_the_command();
         let profile = if self.release { Profile::Release } else { Profile::Quick };
         let out: PathBuf = toolchain::metadata().target_directory.join("serve").into();
         let status = Arc::new(Status::new(Topics::All.slugs(), self.watch));
@@ -61,11 +62,11 @@ impl Serve {
             let was_built_before = modules::compiled_file(Topics::All.package(), profile).exists();
             if profile == Profile::Quick && !was_built_before {
                 builder.build(Topics::Headline)?;
-                println!("\nThe first topics are ready after {}. Start here:", minutes_and_seconds(started.elapsed()));
+                println!("\nThe first topics are ready after {}. Start here:", waited.in_words());
                 println!("    {url}#/hash-ring\n");
             }
             builder.build(Topics::All)?;
-            println!("\nAll topics are ready after {}:\n    {url}", minutes_and_seconds(started.elapsed()));
+            println!("\nAll topics are ready after {}:\n    {url}", waited.in_words());
             Ok(())
         };
         let built = first_builds();

@@ -3,6 +3,8 @@
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
+use crate::waited::minutes_and_seconds;
+
 /// How often the line is printed where it cannot be overwritten, such as in a log.
 const LOG_INTERVAL: Duration = Duration::from_secs(15);
 
@@ -41,12 +43,5 @@ impl Drop for ProgressLine {
         if self.width > 0 {
             self.overwrite("");
         }
-    }
-}
-
-pub fn minutes_and_seconds(time: Duration) -> String {
-    match (time.as_secs() / 60, time.as_secs() % 60) {
-        (0, seconds) => format!("{seconds} s"),
-        (minutes, seconds) => format!("{minutes} min {seconds} s"),
     }
 }

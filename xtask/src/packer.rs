@@ -1,0 +1,57 @@
+//! Compresses with the program `xtask/packer`, which is compiled when it is first needed.
+
+use std::io::Write;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+use anyhow::{Context, Result, ensure};
+
+use crate::site::Files;
+use crate::{commands, toolchain};
+
+pub struct Packer(PathBuf);
+
+impl Packer {
+    pub fn compile() -> Result<Packer> {
+        commands::cargo(&["build", "--quiet", "--profile", "xtask", "--package", "packer"])?;
+        Ok(Packer(toolchain::metadata().target_directory.join("xtask/packer").into()))
+    }
+
+    /// At quality 11, as a host sends a file.
+    pub fn brotli(&self, bytes: &[u8]) -> Result<Vec<u8>> {
+        self.run("brotli", bytes)
+    }
+
+    pub fn lzma(&self, bytes: &[u8]) -> Result<Vec<u8>> {
+        self.run("lzma", bytes)
+    }
+
+    /// An archive that has the files in `folder`.
+    pub fn tgz(&self, folder: &str, files: &Files) -> Result<Vec<u8>> {
+        self.run("tgz", &listed(folder, files))
+    }
+
+    pub fn zip(&self, folder: &str, files: &Files) -> Result<Vec<u8>> {
+        self.run("zip", &listed(folder, files))
+    }
+
+    fn run(&self, format: &str, input: &[u8]) -> Result<Vec<u8>> {
+        let mut command = Command::new(&self.0);
+        command.arg(format).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut child = command.spawn().with_context(|| format!("could not run `{command:?}`"))?;
+        // The program reads all of its input before it writes, so neither pipe can block the other.
+        child.stdin.take().context("the packer has no input")?.write_all(input)?;
+        let output = child.wait_with_output()?;
+        ensure!(output.status.success(), "`{command:?}` failed ({})", output.status);
+        Ok(output.stdout)
+    }
+}
+
+fn listed(folder: &str, files: &Files) -> Vec<u8> {
+    let mut list = Vec::new();
+    for (path, bytes) in files {
+        list.extend_from_slice(format!("{} {folder}/{path}\n", bytes.len()).as_bytes());
+        list.extend_from_slice(bytes);
+    }
+    list
+}

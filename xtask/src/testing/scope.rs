@@ -1,0 +1,193 @@
+//! Finds what a change can affect. A file that no rule here knows affects everything.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use anyhow::{Context, Result};
+use cargo_metadata::DependencyKind;
+
+use crate::commands::git;
+use crate::toolchain;
+
+/// The package with the page, and with the tests that read the whole clone.
+pub const APP: &str = "moving-parts";
+pub const BROWSER_TESTS: &str = "browser-tests";
+
+/// What has to be tested.
+#[derive(Debug, PartialEq)]
+pub enum Scope {
+    Everything,
+    Part {
+        /// The packages whose pure tests have to run.
+        packages: BTreeSet<String>,
+        page: Page,
+    },
+}
+
+/// What has to be tested in a browser.
+#[derive(Debug, PartialEq)]
+pub enum Page {
+    Whole,
+    /// The pages and figures of these topics. Nothing, if there are none.
+    Topics(BTreeSet<String>),
+}
+
+/// A package of `crates/` or `topics/`, or the app.
+struct Package {
+    folder: String,
+    /// The packages that its code needs.
+    needs: Vec<String>,
+    /// The packages that only its tests need.
+    tests_need: Vec<String>,
+}
+
+struct Workspace(BTreeMap<String, Package>);
+
+impl Scope {
+    /// For the files that differ between a commit and the working tree, new files included.
+    pub fn since(commit: &str) -> Result<Scope> {
+        let commit = git(&["rev-parse", "--verify", "--quiet", "--end-of-options", &format!("{commit}^{{commit}}")])
+            .ok()
+            .with_context(|| format!("git knows no commit “{commit}” here; try HEAD or origin/main"))?;
+        let changed = git(&["diff", "--name-only", "--no-renames", "-z", &commit, "--"])?;
+        let new = git(&["ls-files", "--others", "--exclude-standard", "-z"])?;
+        Ok(Workspace::read().scope(changed.split('\0').chain(new.split('\0')).filter(|file| !file.is_empty())))
+    }
+}
+
+impl Workspace {
+    fn read() -> Workspace {
+        let metadata = toolchain::metadata();
+        let mut packages = BTreeMap::new();
+        for package in metadata.workspace_default_packages() {
+            let folder = package.manifest_path.with_file_name("");
+            let folder = folder.strip_prefix(&metadata.workspace_root).map(|it| Vec::from_iter(it).join("/"));
+            let names = |kind| {
+                let of_kind = package.dependencies.iter().filter(|it| it.kind == kind && it.path.is_some());
+                of_kind.map(|dependency| dependency.name.clone()).collect()
+            };
+            let (needs, tests_need) = (names(DependencyKind::Normal), names(DependencyKind::Development));
+            packages
+                .insert(package.name.to_string(), Package { folder: folder.unwrap_or_default(), needs, tests_need });
+        }
+        Workspace(packages)
+    }
+
+    fn scope<'a>(&self, files: impl Iterator<Item = &'a str>) -> Scope {
+        let (mut packages, mut changed_code, mut is_whole_page) = (BTreeSet::new(), BTreeSet::new(), false);
+        for file in files {
+            // The app's tests look at every file: for its length, its links, or the pastes that it has.
+            packages.insert(APP.to_string());
+            match Vec::from_iter(file.split('/'))[..] {
+                ["README.md"] | ["docs" | "recorders" | "fuzz" | ".github", ..] => {}
+                ["topics", _, "README.md"] | ["topics", _, "recorder", ..] => {}
+                ["tests", "browser", ..] | ["src" | "assets" | "package", ..] | ["index.html"] => is_whole_page = true,
+                ["tests", ..] => {}
+                ["topics" | "crates", ..] => match self.package_of(file) {
+                    Some(name) => changed_code.extend([name.to_string()]),
+                    None => return Scope::Everything,
+                },
+                _ => return Scope::Everything,
+            }
+        }
+        let affected = self.with_users(changed_code);
+        let has_affected = |names: &[String]| names.iter().any(|name| affected.contains(name));
+        packages.extend(self.0.iter().filter(|(_, it)| has_affected(&it.tests_need)).map(|(name, _)| name.clone()));
+        packages.extend(affected.iter().cloned());
+
+        let in_page = self.0.get(APP).into_iter().flat_map(|app| &app.needs).filter(|name| affected.contains(*name));
+        let (topics, shared): (BTreeSet<String>, _) = in_page.cloned().partition(|name| self.is_topic(name));
+        Scope::Part {
+            packages,
+            page: if is_whole_page || !shared.is_empty() { Page::Whole } else { Page::Topics(topics) },
+        }
+    }
+
+    fn package_of(&self, file: &str) -> Option<&str> {
+        let has_file = |package: &Package| file.starts_with(&format!("{}/", package.folder));
+        self.0.iter().find(|(_, package)| has_file(package)).map(|(name, _)| name.as_str())
+    }
+
+    fn is_topic(&self, name: &str) -> bool {
+        self.0.get(name).is_some_and(|package| package.folder.starts_with("topics/"))
+    }
+
+    /// These packages, and all whose code needs one of them, directly or not.
+    fn with_users(&self, mut names: BTreeSet<String>) -> BTreeSet<String> {
+        loop {
+            let is_new_user = |(name, package): &(&String, &Package)| {
+                !names.contains(*name) && package.needs.iter().any(|needed| names.contains(needed))
+            };
+            let Some((user, _)) = self.0.iter().find(is_new_user) else { return names };
+            names.insert(user.clone());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn scope(files: &[&str]) -> Scope {
+        let package = |folder: &str, needs: &[&str], tests_need: &[&str]| {
+            let name = if folder.is_empty() { APP } else { folder.split('/').nth(1).unwrap() };
+            let names = |all: &[&str]| all.iter().map(|name| name.to_string()).collect();
+            (name.to_string(), Package { folder: folder.into(), needs: names(needs), tests_need: names(tests_need) })
+        };
+        let packages = [
+            package("", &["ring", "ring-2", "raft", "draw"], &["laws"]),
+            package("crates/draw", &[], &[]),
+            package("crates/hashes", &[], &[]),
+            package("crates/placement", &["hashes"], &[]),
+            package("crates/laws", &["draw"], &[]),
+            package("topics/ring", &["placement", "draw"], &["laws"]),
+            package("topics/ring-2", &["draw"], &["laws"]),
+            package("topics/raft", &["draw"], &["laws", "hashes"]),
+        ];
+        Workspace(packages.into()).scope(files.iter().copied())
+    }
+
+    fn names(text: &str) -> BTreeSet<String> {
+        text.split_whitespace().map(String::from).collect()
+    }
+
+    fn part(packages: &str, topics: &str) -> Scope {
+        Scope::Part { packages: names(packages), page: Page::Topics(names(topics)) }
+    }
+
+    #[test]
+    fn a_topic_affects_itself_and_the_app() {
+        assert_eq!(scope(&["topics/ring-2/lessons/01-a.md"]), part("moving-parts ring-2", "ring-2"));
+    }
+
+    #[test]
+    fn a_shared_crate_affects_its_users_and_the_tests_that_need_it() {
+        assert_eq!(scope(&["crates/hashes/src/lib.rs"]), part("hashes placement ring raft moving-parts", "ring"));
+        assert_eq!(scope(&["crates/laws/src/lib.rs"]), part("laws ring ring-2 raft moving-parts", ""));
+    }
+
+    #[test]
+    fn what_the_page_is_made_of_affects_all_of_it() {
+        for file in ["crates/draw/src/lib.rs", "assets/app.css", "src/web/mod.rs", "tests/browser/src/page.rs"] {
+            assert!(matches!(scope(&["docs/a.md", file]), Scope::Part { page: Page::Whole, .. }), "{file}");
+        }
+    }
+
+    #[test]
+    fn docs_need_no_browser() {
+        assert_eq!(scope(&["docs/links.md", "topics/raft/README.md", "tests/tidy.rs"]), part("moving-parts", ""));
+        assert_eq!(scope(&[]), part("", ""));
+    }
+
+    #[test]
+    fn an_unknown_file_affects_everything() {
+        for file in ["Cargo.lock", "xtask/src/main.rs", "glossary/terms.md", "topics/removed/src/lib.rs", "new.txt"] {
+            assert_eq!(scope(&["docs/a.md", file]), Scope::Everything, "{file}");
+        }
+    }
+
+    #[test]
+    fn the_real_workspace_is_understood() {
+        let scope = Workspace::read().scope(["topics/raft/src/lib.rs"].into_iter());
+        assert_eq!(scope, part("moving-parts raft", "raft"));
+    }
+}
