@@ -26,6 +26,7 @@ pub use {draw, link, sim};
 // import it as `moving_parts`.
 #[cfg(test)]
 extern crate self as moving_parts;
-#[cfg(all(test, not(headline_only)))]
+#[cfg(test)]
+#[cfg(not(headline_only))]
 #[path = "../tests/pure.rs"]
 mod pure;

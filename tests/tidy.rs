@@ -1,5 +1,5 @@
 //! Looks for faults that the compiler does not find: colours that differ between code and style sheet, source files
-//! that are too long, and words that some source files must not contain.
+//! that are too long, and crates that do not follow the rules of the workspace.
 
 use draw::scene::Token;
 use draw::theme::Theme;
@@ -120,28 +120,14 @@ fn every_topic_has_the_same_names_for_its_modules() {
     }
 }
 
+/// Among them are the lints against panics.
 #[test]
-fn code_that_the_page_runs_never_panics() {
-    let mut all = Vec::new();
-    for folder in ["crates", "topics"] {
-        files(&root().join(folder), ".rs", &mut all);
-    }
-    let is_test = |path: &PathBuf| {
-        let mut names = path.strip_prefix(root()).expect("a file of the clone").iter();
-        names.any(|name| {
-            ["tests", "tests.rs", "laws", "legible.rs", "gallery.rs", "recorder"].contains(&&*name.to_string_lossy())
-        })
-    };
-    all.retain(|path| !is_test(path));
-    assert!(all.len() > 40);
-    for path in all {
-        let text = fs::read_to_string(&path).unwrap_or_default();
-        let outside_tests = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-        for line in outside_tests.lines().filter(|line| !line.trim_start().starts_with("//")) {
-            for word in [".unwrap()", ".expect(", "todo!(", "unimplemented!("] {
-                assert!(!line.contains(word), "{} has {word}", path.display());
-            }
-        }
+fn every_crate_of_the_page_has_the_lints_of_the_workspace() {
+    let folders = ["crates", "topics"].into_iter().flat_map(|folder| fs::read_dir(root().join(folder)).expect(folder));
+    let crates = folders.flatten().map(|entry| entry.path()).filter(|folder| !folder.ends_with("laws"));
+    for manifest in crates.chain([root()]).map(|folder| folder.join("Cargo.toml")).filter(|file| file.exists()) {
+        let text = fs::read_to_string(&manifest).expect("a manifest");
+        assert!(text.contains("[lints]\nworkspace = true"), "{} lacks the workspace's lints", manifest.display());
     }
 }
 

@@ -46,6 +46,7 @@ pub fn publish() {
         })
     });
     put("bench", bench.into_js_value());
+    #[expect(clippy::panic, reason = "only the console can call this")]
     let panic = Closure::<dyn Fn()>::new(|| panic!("started from the console, to test the message that readers get"));
     put("panic", panic.into_js_value());
     if let Some(window) = web_sys::window() {

@@ -201,7 +201,7 @@ impl Naive {
                     b.push(Item { count: item.count.min(3) - 1, ..item });
                 }
             }
-            Policy::TinyLfu => unreachable!(),
+            Policy::TinyLfu => panic!("TinyLFU has no naive version"),
         }
     }
 
