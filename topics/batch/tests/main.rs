@@ -17,3 +17,12 @@ fn the_example_is_a_possible_fit() {
     let import = &crate::REGISTRATION.imports[0];
     assert_eq!((import.fit)(import.example), explainer::Fit::Possible);
 }
+
+#[test]
+fn a_file_names_only_the_products_that_were_ordered() {
+    for hot_percent in [0, 50, 90, 100] {
+        let file = crate::model::File::of_orders(20, 8, hot_percent, &mut sim::random::stream(1, "orders"));
+        let ordered = std::collections::BTreeSet::from_iter(&file.records);
+        assert_eq!(file.keys(), ordered.len(), "{hot_percent}%");
+    }
+}

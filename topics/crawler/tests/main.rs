@@ -2,12 +2,15 @@
 
 mod recorded;
 
+use crate::model::web::Host;
 use crate::picture::plan::ESTIMATE;
 use crate::settings::{Revisit, Settings, Split};
+use crate::world::crawl::Crawl;
 use crate::world::revisits::{CHANGES, Revisits};
 use crate::world::workers::Workers;
 use explainer::{Fit, Knobs, OwnData};
 use laws::facts::RunFacts;
+use sim::SECOND;
 
 laws::suite!(walk_steps: 150, must_hold: must_hold);
 
@@ -40,6 +43,15 @@ fn a_host_gets_one_request_for_each_fetch_and_pause() {
             last_answer_of_news
         );
     }
+}
+
+/// The answer to a fetch that was on its way starts the usual pause, after the host has asked for a longer one.
+#[test]
+fn a_short_pause_does_not_end_a_longer_one() {
+    let mut crawl = Crawl::new(&Settings::new(), SECOND);
+    crawl.pause(Host::News, 6 * SECOND);
+    crawl.pause(Host::News, SECOND);
+    assert_eq!(crawl.hosts[Host::News as usize].ready_at, 7 * SECOND);
 }
 
 #[test]

@@ -42,10 +42,6 @@ impl KeySet {
         (0..self.len() as u32).map(|id| self.get(id))
     }
 
-    pub fn find(&self, key: &[u8]) -> Option<u32> {
-        (0..self.len() as u32).find(|id| self.get(*id) == key)
-    }
-
     /// The first `n` keys.
     pub fn truncated(&self, n: usize) -> KeySet {
         let ends = self.ends.get(..n).unwrap_or(&self.ends).to_vec();

@@ -37,6 +37,17 @@ fn a_lookup_is_narrated_as_it_is_shown() {
     assert_eq!(heads.iter().filter(|head| head.contains("holds the key")).count(), 1, "{heads:?}");
 }
 
+#[test]
+fn a_lookup_by_mod_n_tells_the_remainder_that_chooses_the_server() {
+    for key in ["user:8812", "cart:77", "mug:9151"] {
+        let mut player = open(&format!("placement=mod-n&servers=7&do=0s:lookup({key})"));
+        player.seek(player.end());
+        let told = String::from_iter(player.events().iter().map(|event| format!("{} {} ", event.head, event.text)));
+        let remainder: u64 = told.split_once(" mod 7 = ").unwrap().1.split(',').next().unwrap().parse().unwrap();
+        assert!(told.contains(&format!("cache-{} holds the key", remainder + 1)), "{told}");
+    }
+}
+
 /// Lost keys are not counted on any server, so the counts of the servers and the lost keys add up to all keys.
 #[test]
 fn lost_keys_are_on_no_server() {

@@ -104,3 +104,12 @@ fn the_controls_do_what_the_lessons_say() {
         assert_eq!(runs::value_of(&format!("object-storage?{run}&t=10"), readout), f64::from(value), "{run}");
     }
 }
+
+#[test]
+fn a_changed_link_has_no_answer_until_the_store_has_checked_it() {
+    let allowed = |moment: u32| {
+        let run = runs::run(&format!("object-storage?show=link&do=0s:sign;10s:tamper&t={moment}"));
+        run.readouts().into_iter().find(|readout| readout.key == "allowed").and_then(|readout| readout.value)
+    };
+    assert_eq!([9, 10, 20].map(allowed), [Some(1.0), None, Some(0.0)]);
+}

@@ -1,6 +1,7 @@
 //! What the lessons claim beyond their own runs.
 
 use super::runs;
+use crate::model::dataflow::{Dataflow, LOG_LENGTH, Saves, Sink};
 use explainer::{Drawn, View};
 
 #[test]
@@ -44,4 +45,24 @@ fn views_and_the_watermark_can_be_dragged() {
     let drawn = Vec::from_iter(points.filter_map(|(x, y)| player.stroke(&view, (x, y), (x - 150.0, y + 47.0)).ok()));
     assert!(drawn.contains(&Drawn::Act("delay(6,7)".into())) && drawn.contains(&Drawn::Set(vec![("lag", 9)])));
     assert_eq!(runs::value_of("streams?do=43s:delay(6,7)&t=43", "dropped"), 0.0);
+}
+
+#[test]
+fn each_counted_view_is_either_in_the_database_or_in_a_transaction() {
+    let logs = [0, 1].map(|first| (first..).take(LOG_LENGTH as usize).map(|view| view % 4).collect());
+    for saves in [Saves::Aligned, Saves::NoWaiting, Saves::Positions, Saves::Nothing] {
+        let mut flow = Dataflow::new(logs.clone(), 2, saves, 40, Sink::Transaction);
+        while !flow.is_done {
+            flow.take_step();
+            let written = std::array::from_fn(|video| flow.database[video] + flow.uncommitted(video));
+            assert_eq!(flow.counts, written, "step {}", flow.step);
+        }
+    }
+}
+
+/// A delay computes the whole run again.
+#[test]
+fn a_partition_stays_silent_when_a_view_is_delayed() {
+    let mut run = runs::run("streams?partitions=2&do=1s:silence;2s:delay(1,11)&t=3");
+    assert_eq!(run.act("resume"), Ok(()));
 }

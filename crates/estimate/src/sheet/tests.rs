@@ -312,3 +312,11 @@ fn headings_and_sentences_are_no_calculations() {
     let values: Vec<usize> = (0..sheet.lines.len()).filter(|line| sheet.lines[*line].outcome.is_some()).collect();
     assert_eq!(values, [5], "{:?}", sheet.lines);
 }
+
+#[test]
+fn large_numbers_may_be_words() {
+    let words = [("hundred", 2), ("Thousand", 3), ("lakhs", 5), ("Mio", 6), ("crore", 7), ("Billion", 9), ("Mrd", 9)];
+    for (word, zeros) in words.into_iter().chain([("billions", 9), ("Trillion", 12)]) {
+        assert_eq!(value(&format!("users = 3 {word} users"), "users"), (3 * 10u64.pow(zeros)) as f64, "{word}");
+    }
+}

@@ -548,3 +548,15 @@ fn a_fetch_that_comes_after_the_election() {
     assert!(world.partitions.iter().all(|it| it.isr.len() == 2 && it.high_watermark == it.end()));
     assert_eq!(world.stats.acked, world.stats.produced);
 }
+
+/// Brokers 1 and 2 both have a record that the present leader lacks, and broker 2 has one more.
+#[test]
+fn a_follower_keeps_the_records_that_it_shares_with_an_unclean_leader() {
+    let record = |id| Record { id, key: 0, at: 0, failed: 0 };
+    let mut partition = Partition::empty(0, Tp { topic: 0, index: 0 }, vec![0, 1, 2], 100, |broker| *broker == 0);
+    partition.followers[1].divergent = vec![record(1)];
+    partition.followers[2].divergent = vec![record(1), record(2)];
+    assert_eq!(partition.make_leader(1), (vec![], vec![record(1)]));
+    assert_eq!(partition.ends, [100, 101, 101]);
+    assert_eq!(partition.followers[2].divergent, [record(2)]);
+}

@@ -369,3 +369,27 @@ fn slices_give_the_same_requests() {
         assert_eq!(sampler.outcome(), run(&path, all, 7), "{text}");
     }
 }
+
+fn labels(text: &str) -> Vec<String> {
+    let path = Path::read(text);
+    assert_eq!(path.faults().next(), None, "{text}");
+    path.lines.into_iter().filter(|line| line.kind == Kind::Step).map(|line| line.label).collect()
+}
+
+#[test]
+fn the_number_of_a_list_is_no_part_of_a_step() {
+    assert_eq!(labels("1. login 5 ms\n12) search 20 ms"), ["login", "search"]);
+}
+
+#[test]
+fn steps_beside_a_typed_table_of_percentiles_are_kept() {
+    assert_eq!(labels("login 5 ms\n50% 10 ms\n90% 20 ms\n99% 60 ms"), ["login", "Measured requests"]);
+}
+
+#[test]
+fn percentiles_in_one_line_keep_their_name_and_are_told_back() {
+    let line = "db p50 10 ms, p95 40 ms, p99 60 ms";
+    assert_eq!(labels(line), ["db"]);
+    let working = &Path::read(line).lines[0].working;
+    assert!(working.contains("10 ms"), "{working}");
+}

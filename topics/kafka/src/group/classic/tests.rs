@@ -183,6 +183,18 @@ fn the_join_phase_waits_for_whom_an_id_was_given() {
 }
 
 #[test]
+fn the_join_phase_ends_when_an_unused_id_expires() {
+    let (mut bench, ids) = Bench::stable(Config::default(), &[("a", "range")]);
+    bench.ask(Request::JoinGroup(request("b", None, "range")));
+    let (_, token) = bench.join(JoinGroup { member: ids[0].clone(), ..request("a", None, "range") });
+    // The id lasts for a session of 45 s, and the join phase for up to 60 s.
+    bench.wait(44 * SECOND);
+    assert_eq!(bench.answer(token), None);
+    bench.wait(SECOND);
+    assert_eq!(bench.joined(token).generation, 2);
+}
+
+#[test]
 fn who_does_not_join_again_in_time_is_removed() {
     let (mut bench, ids) = Bench::stable(Config::default(), &[("a", "range"), ("b", "range")]);
     let mut slow = request("c", None, "range");
