@@ -35,6 +35,8 @@ pub struct Painter {
     live: Sheet,
     /// Whether both layers are painted on the upper canvas, as in a worker.
     one_canvas: bool,
+    /// The lower layer of the current picture.
+    backdrop: Rc<Layer>,
     inks: Inks,
     /// Size in CSS pixels, pixel ratio and theme of the current picture.
     shown: Option<(f32, f32, f64, Theme)>,
@@ -74,7 +76,15 @@ impl Painter {
 
     fn with_base(base: Sheet, live: HtmlCanvasElement, one_canvas: bool) -> Option<Painter> {
         let live = Sheet::new(live)?;
-        Some(Painter { base, live, one_canvas, inks: Inks::default(), shown: None, pixels: Vec::new() })
+        Some(Painter {
+            base,
+            live,
+            one_canvas,
+            backdrop: Rc::default(),
+            inks: Inks::default(),
+            shown: None,
+            pixels: Vec::new(),
+        })
     }
 
     /// Creates a canvas over this picture, on which a worker can paint.
@@ -105,9 +115,13 @@ impl Painter {
         }
         self.shown = Some(shown);
         let (inks, pixels) = (&mut self.inks, &mut self.pixels);
+        // Most scenes have an empty lower layer without a revision. Painting it again would repaint the whole picture.
+        let is_as_before = scene.base.revision == 0 && scene.base == self.backdrop && !self.base.restored.get();
+        self.backdrop = scene.base.clone();
         // An empty lower layer need not be painted, because the card behind the canvas has the same colour. But if both
         // layers share a canvas, the lower one must be painted, because copying it is what clears the canvas.
-        let below = self.base.begin(&scene.base, repaint_all) || (repaint_all && self.one_canvas);
+        let below = (repaint_all || !is_as_before) && self.base.begin(&scene.base, repaint_all)
+            || (repaint_all && self.one_canvas);
         if below {
             self.base.paint(&scene.base, scene, dpr, inks, pixels, None);
             self.base.fill_background(scene, inks);
