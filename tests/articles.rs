@@ -32,7 +32,7 @@ fn an_article_has_every_step_at_its_address_with_its_stills() {
                 assert_eq!(html.matches(&format!(" id=\"{id}\"")).count(), 1, "{place}");
                 for file in [format!("stills{id}.svg"), format!("stills{id}-phone.svg")] {
                     let (_, still) = pictures.files.iter().find(|(name, _)| *name == file).expect(&file);
-                    assert!(html.contains(&file) && still.contains("{fill:#1a1d22}"), "{file}");
+                    assert!(html.contains(&file) && still.contains("dark){:root{--b:#1a1d22;"), "{file}");
                     roxmltree::Document::parse(still).expect(&file);
                 }
             }

@@ -1,9 +1,11 @@
 //! Writes a topic's article from its lessons. Only the build runs this; `web::screens::article` brings it to life.
 
+mod compact;
 mod ending;
 mod pictures;
 mod section;
 
+pub use compact::svg_in_both_themes;
 pub use pictures::{Pictures, Stills};
 
 use crate::explainers::TOPICS;

@@ -1,12 +1,13 @@
 //! The files that an article shows: a still of each figure, charts, and wordless thumbnails. Each is one SVG for both
 //! themes.
 
+use super::svg_in_both_themes;
 use crate::markup::{Html, address, fragment, tag};
 use crate::{previews, thumbnails};
 use draw::scene::Scene;
 use draw::sheet::{Placed, Sheet};
 
-use draw::{chart, svg};
+use draw::chart;
 use explainer::handout::{self, Plots};
 use explainer::lesson::scenarios;
 use explainer::listing::WHOLE;
@@ -46,8 +47,7 @@ impl Pictures {
                 snapshots::of_step(run, step, Screen::ARTICLE),
                 step.staging.thumbnail.unwrap_or(WHOLE),
             );
-            self.files
-                .push((address::step_thumbnail(step.topic, lesson.slug, index), svg::sheet_in_both_themes(&picture)));
+            self.files.push((address::step_thumbnail(step.topic, lesson.slug, index), svg_in_both_themes(&picture)));
         }
         if self.stills == Stills::LeftOut {
             return fragment();
@@ -74,7 +74,7 @@ impl Pictures {
         let mut named = |element: Html, attribute, file: String, scene: Scene| {
             let [width, height] = [scene.width, scene.height].map(|length| length.round() as u32);
             let parts = vec![Placed { x: 0.0, y: 0.0, scene: previews::with_fewer_dots(scene) }];
-            self.files.push((file.clone(), svg::sheet_in_both_themes(&Sheet { width, height, scale: 1.0, parts })));
+            self.files.push((file.clone(), svg_in_both_themes(&Sheet { width, height, scale: 1.0, parts })));
             element.attr(attribute, &file).attr("width", &width.to_string()).attr("height", &height.to_string())
         };
         tag("picture").children([

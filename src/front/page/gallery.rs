@@ -1,12 +1,11 @@
 //! All topics by shelf, each with its thumbnail.
 
 use super::section;
-use crate::article::Pictures;
+use crate::article::{Pictures, svg_in_both_themes};
 use crate::explainers::TOPICS;
 use crate::markup::address::{self, ALL_TOPICS};
 use crate::markup::{Html, div, link, tag, thumbnail};
 use crate::thumbnails;
-use draw::svg::sheet_in_both_themes;
 use explainer::Meta;
 use explainer::listing::Shelf;
 use std::collections::BTreeMap;
@@ -22,7 +21,7 @@ pub fn shelves() -> BTreeMap<Shelf, Vec<&'static Meta>> {
 pub fn write(pictures: &mut Pictures) -> Html {
     for topic in TOPICS {
         let (sheet, _) = thumbnails::of_topic(topic.entry, topic.listing.thumbnail);
-        pictures.files.push((address::topic_thumbnail(topic.entry.meta.slug), sheet_in_both_themes(&sheet)));
+        pictures.files.push((address::topic_thumbnail(topic.entry.meta.slug), svg_in_both_themes(&sheet)));
     }
     let shelf = |(shelf, topics): (Shelf, Vec<&Meta>)| {
         let head = tag("div").child(tag("h3").text(shelf.title())).child(tag("p").text(shelf.about()));

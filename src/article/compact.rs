@@ -1,0 +1,235 @@
+//! Makes the site's pictures small. It rewrites what `draw::svg` has written, which has an element on each line:
+//! invisible shapes go, each way of painting becomes a class, and a shape that stands several times is defined once.
+
+use draw::scene::Token;
+use draw::sheet::Sheet;
+use draw::svg;
+use draw::theme::Theme;
+use std::fmt::Write;
+
+/// The attributes that say where a shape is and which form it has. All others say how it is painted.
+const GEOMETRY: [&str; 9] = ["x", "y", "cx", "cy", "width", "height", "r", "rx", "d"];
+
+/// A point or a length in tenths of a pixel, as `draw::svg` rounds them.
+type Tenths = i64;
+
+/// A shape without its place.
+struct Form {
+    tag: String,
+    class: usize,
+    /// The letters of a path.
+    commands: String,
+    /// The points of a path, counted from its first one; or the lengths of another shape.
+    numbers: Vec<Tenths>,
+    /// How often it stands in the picture.
+    count: usize,
+}
+
+enum Line {
+    Placed { form: usize, at: [Tenths; 2] },
+    Other(String),
+}
+
+#[derive(Default)]
+struct Picture {
+    /// The declarations of each class.
+    classes: Vec<String>,
+    forms: Vec<Form>,
+}
+
+/// A light sheet that turns dark in a dark page.
+pub fn svg_in_both_themes(sheet: &Sheet) -> String {
+    let plain = svg::sheet_in_both_themes(sheet).replace("</style>", "</style>\n");
+    let (head, body) = plain.split_once("<style>").unwrap_or_default();
+    let mut picture = Picture::default();
+    let lines = Vec::from_iter(body.lines().skip(1).filter_map(|line| picture.read(line)));
+    let mut out = format!("{head}<style>{}</style><defs>", picture.style());
+    for (index, form) in picture.forms.iter().enumerate().filter(|(_, form)| form.count > 1) {
+        out += &form.written(&format!(" id=\"{}\"", name(index)), [0, 0]);
+    }
+    out += "</defs>";
+    for line in lines {
+        out += &match line {
+            Line::Other(text) => text,
+            Line::Placed { form, at } if picture.forms[form].count == 1 => picture.forms[form].written("", at),
+            Line::Placed { form, at: [x, y] } => {
+                format!("<use href=\"#{}\" x=\"{}\" y=\"{}\"/>", name(form), number(x), number(y))
+            }
+        };
+    }
+    out
+}
+
+impl Picture {
+    /// `None` for a shape that paints nothing.
+    fn read(&mut self, line: &str) -> Option<Line> {
+        let (start, rest) = line.split_once('>')?;
+        let Some((tag, attributes)) = start[1..].split_once(' ').filter(|(tag, _)| *tag != "svg") else {
+            return Some(Line::Other(line.into()));
+        };
+        let words = Vec::from_iter(attributes.split('"'));
+        let attributes = words.chunks_exact(2).map(|pair| (pair[0].trim_matches([' ', '=']), pair[1]));
+        let (geometry, paint): (Vec<_>, Vec<_>) = attributes.partition(|(name, _)| GEOMETRY.contains(name));
+        if paint.contains(&("fill-opacity", "0%")) && paint.iter().all(|(name, _)| *name != "stroke") {
+            return None;
+        }
+        let declarations = Vec::from_iter(paint.into_iter().map(declaration)).join(";");
+        let class = self.classes.iter().position(|known| *known == declarations).unwrap_or_else(|| {
+            self.classes.push(declarations);
+            self.classes.len() - 1
+        });
+        let Some((at, form)) = Form::read(tag, class, &geometry) else {
+            let geometry = String::from_iter(geometry.iter().map(|(name, value)| format!(" {name}=\"{value}\"")));
+            let end = if start.ends_with('/') { "/>" } else { ">" };
+            return Some(Line::Other(format!("<{tag}{geometry} class=\"{}\"{end}{rest}", name(class))));
+        };
+        let index = self.forms.iter().position(|known| known.looks_like(&form)).unwrap_or_else(|| {
+            self.forms.push(form);
+            self.forms.len() - 1
+        });
+        self.forms[index].count += 1;
+        Some(Line::Placed { form: index, at })
+    }
+
+    fn style(&self) -> String {
+        let rules = String::from_iter(self.classes.iter().enumerate().map(|(i, it)| format!(".{}{{{it}}}", name(i))));
+        let used = Token::ALL.into_iter().filter(|token| rules.contains(&format!("({})", variable(*token))));
+        let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| {
+            String::from_iter(used.clone().map(|token| format!("{}:{};", variable(token), theme.css(token.into()))))
+        });
+        format!(":root{{{light}}}@media(prefers-color-scheme:dark){{:root{{{dark}}}}}{rules}")
+    }
+}
+
+impl Form {
+    /// The place and form of a rectangle, a circle, or a path of lines and curves.
+    fn read(tag: &str, class: usize, geometry: &[(&str, &str)]) -> Option<([Tenths; 2], Form)> {
+        let text = Vec::from_iter(geometry.iter().map(|(_, value)| *value)).join(" ");
+        let commands = String::from_iter(text.chars().filter(char::is_ascii_alphabetic));
+        if tag == "text" || commands.contains(|letter| !"MLCz".contains(letter)) || geometry.first()?.0 == "width" {
+            return None;
+        }
+        let words = text.split(|letter: char| letter == ' ' || letter.is_ascii_alphabetic());
+        let numbers = Vec::from_iter(words.filter_map(|it| Some((it.parse::<f64>().ok()? * 10.0).round() as Tenths)));
+        let (at, lengths) = numbers.split_first_chunk::<2>()?;
+        let numbers = match tag {
+            "path" => numbers.iter().zip(at.iter().cycle()).map(|(value, first)| value - first).collect(),
+            _ => lengths.to_vec(),
+        };
+        Some((*at, Form { tag: tag.into(), class, commands, numbers, count: 0 }))
+    }
+
+    /// Rounding moves the points of the same path by a tenth of a pixel from place to place.
+    fn looks_like(&self, other: &Form) -> bool {
+        (self.class, self.numbers.len(), &self.tag, &self.commands)
+            == (other.class, other.numbers.len(), &other.tag, &other.commands)
+            && self.numbers.iter().zip(&other.numbers).all(|(a, b)| (a - b).abs() <= 1)
+    }
+
+    fn written(&self, id: &str, at: [Tenths; 2]) -> String {
+        let attributes = |names: &[&str]| {
+            let given = names.iter().zip(at.iter().chain(&self.numbers)).filter(|(_, value)| **value != 0);
+            String::from_iter(given.map(|(name, value)| format!(" {name}=\"{}\"", number(*value))))
+        };
+        let geometry = match &*self.tag {
+            "rect" => attributes(&["x", "y", "width", "height", "rx"]),
+            "circle" => attributes(&["cx", "cy", "r"]),
+            _ => format!(" d=\"{}\"", self.path(at)),
+        };
+        format!("<{}{id}{geometry} class=\"{}\"/>", self.tag, name(self.class))
+    }
+
+    /// With relative commands, whose numbers are short.
+    fn path(&self, [x, y]: [Tenths; 2]) -> String {
+        let (mut out, mut points) = (String::new(), self.numbers.chunks_exact(2).map(|it| [it[0] + x, it[1] + y]));
+        let (mut pen, mut start) = ([0, 0], [0, 0]);
+        for command in self.commands.chars() {
+            out.push(command.to_ascii_lowercase());
+            let from = pen;
+            let count = match command {
+                'z' => 0,
+                'C' => 3,
+                _ => 1,
+            };
+            for point in points.by_ref().take(count) {
+                for step in [point[0] - from[0], point[1] - from[1]] {
+                    let space = if step < 0 || out.ends_with(char::is_alphabetic) { "" } else { " " };
+                    let _ = write!(out, "{space}{}", number(step));
+                }
+                pen = point;
+            }
+            match command {
+                'M' => start = pen,
+                'z' => pen = start,
+                _ => {}
+            }
+        }
+        out
+    }
+}
+
+/// An attribute as CSS. A colour that follows the theme becomes a variable.
+fn declaration((property, value): (&str, &str)) -> String {
+    let mut themed = Token::ALL.into_iter().filter(|token| *token != Token::Night);
+    match themed.find(|token| value.starts_with('#') && Theme::Light.css((*token).into()) == value) {
+        Some(token) => format!("{property}:var({})", variable(token)),
+        None => format!("{property}:{value}{}", if property == "font-size" { "px" } else { "" }),
+    }
+}
+
+fn variable(token: Token) -> String {
+    format!("--{}", name(token as usize))
+}
+
+/// a, b, … z, ba, bb, …
+fn name(index: usize) -> String {
+    let first = if index < 26 { String::new() } else { name(index / 26) };
+    format!("{first}{}", char::from(b'a' + (index % 26) as u8))
+}
+
+fn number(tenths: Tenths) -> String {
+    (tenths as f64 / 10.0).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use draw::scene::{Ink, Scene, Seg, Shape};
+    use draw::sheet::Placed;
+
+    fn svg_of(shapes: impl IntoIterator<Item = Shape>) -> String {
+        let mut scene = Scene { width: 100.0, height: 80.0, ..Scene::default() };
+        shapes.into_iter().for_each(|shape| scene.live.add(shape));
+        let parts = vec![Placed { x: 0.0, y: 0.0, scene }];
+        let svg = svg_in_both_themes(&Sheet { width: 100, height: 80, scale: 1.0, parts });
+        roxmltree::Document::parse(&svg).unwrap();
+        svg
+    }
+
+    fn two_triangles(x: f32) -> Shape {
+        let triangle = |y| [Seg::Move(x, y), Seg::Line(x + 4.03, y), Seg::Line(x, y - 3.0), Seg::Close];
+        Shape::Path {
+            segs: [triangle(10.0), triangle(20.0)].concat().into(),
+            fill: Some(Token::Blue.into()),
+            stroke: None,
+        }
+    }
+
+    #[test]
+    fn a_repeated_shape_is_defined_once() {
+        let svg = svg_of([two_triangles(10.0), two_triangles(30.53)]);
+        assert_eq!(svg.matches("<path").count(), 1, "{svg}");
+        assert!(svg.contains(r##"<use href="#a" x="10" y="10"/><use href="#a" x="30.5" y="10"/>"##), "{svg}");
+        assert!(svg.contains(r#"d="m0 0l4 0l-4-3zm0 10l4 0l-4-3z""#), "{svg}");
+    }
+
+    #[test]
+    fn colours_follow_the_theme_and_invisible_shapes_go() {
+        let disc = |fill| Shape::Circle { x: 5.0, y: 6.0, r: 2.0, fill: Some(fill), stroke: None };
+        let svg = svg_of([disc(Token::Blue.into()), disc(Ink::with_alpha(Token::Red, 0)), disc(Token::Night.into())]);
+        assert_eq!(svg.matches(r#"<circle cx="5" cy="6" r="2""#).count(), 2, "{svg}");
+        let (light, dark) = svg.split_once("@media").unwrap();
+        assert!(light.contains("#0072b2") && dark.contains("#5ab4ee"), "{svg}");
+        assert!(dark.contains(&format!("fill:{}", Theme::Dark.css(Token::Night.into()))), "{svg}");
+    }
+}
