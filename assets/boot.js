@@ -1,5 +1,6 @@
 // Starts the app, or says why it cannot start. This file also has to run in browsers that are too old for start.js, so
-// it uses old JavaScript such as `var`.
+// it uses old JavaScript such as `var`. It keeps its name from build to build, so that it is there even for a page whose
+// other files are gone.
 (function () {
   "use strict";
   var over = false;
@@ -9,11 +10,77 @@
     window.parent.postMessage({ movingParts: 1, event: "loading" }, "*");
   }
 
+  /** @param {string} name */
+  function meta(name) {
+    var element = document.querySelector("meta[name=" + name + "]");
+    return element && element.getAttribute("content") || "";
+  }
+
+  // What `recover` has noted before it reloaded the page. It counts only once.
+  var beforeReload = history.state && history.state.recovered || {};
+  if (beforeReload.build) history.replaceState(null, "");
+
+  /** @param {ServiceWorker} worker @param {string} state @returns {Promise<void>} */
+  function reaches(worker, state) {
+    return new Promise(function (resolve, reject) {
+      worker.addEventListener("statechange", function () {
+        if (worker.state === state) resolve();
+        if (worker.state === "redundant") reject(new Error("the service worker has failed"));
+      });
+    });
+  }
+
+  // The service worker would answer a reload with its own version of the page.
+  function takeNewWorker() {
+    if (window.origin === "null" || !navigator.serviceWorker || !navigator.serviceWorker.controller) return;
+    return navigator.serviceWorker.ready.then(function (registration) {
+      return registration.update().then(function () {
+        if (registration.installing) return reaches(registration.installing, "installed");
+      }).then(function () {
+        var worker = registration.waiting;
+        if (!worker) return;
+        worker.postMessage("take");
+        return reaches(worker, "activated");
+      }).catch(function () {
+        // Without a worker, the page comes from the host. Its stored files stay for the next worker.
+        return registration.unregister().then(function () {});
+      });
+    });
+  }
+
+  /** @type {Promise<boolean> | null} */
+  var recovering = null;
+
+  // A file could not be loaded. If the site has another build by now, this reloads the page, and never answers. Otherwise
+  // it says whether there is such a build: the app can forbid the reload, because something would be lost.
+  /** @returns {Promise<boolean>} */
+  function recover() {
+    recovering = recovering || fetch(location.pathname + "?latest", { cache: "no-store" }).then(function (answer) {
+      return answer.text();
+    }).then(function (page) {
+      var build = (page.match(/\bfiles-\w+\.json/) || [""])[0];
+      // If a reload for this build has led to the old page again, another one would, too.
+      var isCircle = build === beforeReload.build;
+      beforeReload.build = "";
+      if (!build || build === meta("files") || isCircle) return false;
+      return Promise.resolve(takeNewWorker()).then(function () {
+        var note = { build: build };
+        if (!dispatchEvent(new CustomEvent("movingparts:reload", { cancelable: true, detail: note }))) return true;
+        history.replaceState({ recovered: note }, "");
+        location.reload();
+        return /** @type {Promise<boolean>} */ (new Promise(function () {}));
+      });
+    }).catch(function () { return false; }).finally(function () { recovering = null; });
+    return recovering;
+  }
+
   // The app has started and calls this function. From now on, the app shows its own messages, and this file shows none.
   function done() {
     over = true;
     var loading = document.getElementById("loading");
     if (loading) document.body.removeChild(loading);
+    var hasStyle = getComputedStyle(document.documentElement).getPropertyValue("--paper");
+    if (!hasStyle) recoverIfHosted();
   }
 
   /** @param {string} what @param {string} [detail] */
@@ -70,8 +137,16 @@
     box.className = "crash";
     box.setAttribute("role", "alert");
     make("h1", "Something in this page broke", box);
-    make("p", "This is a mistake in Moving Parts, not yours. Nothing was sent from your browser. " +
-      "If you report the mistake, please send this text. It contains the link that led here.", box);
+    make("p", "This is a mistake in Moving Parts, not yours. Nothing was sent from your browser.", box);
+    var request = make("p", "Please send this text to ", box);
+    if (meta("repository")) {
+      var issues = make("a", meta("repository") + "/issues", request);
+      issues.href = meta("repository") + "/issues";
+      issues.target = "_blank";
+    } else {
+      make("span", "whoever gave you this page", request);
+    }
+    make("span", ". It contains the link that led here.", request);
     var area = make("textarea", "", box);
     area.readOnly = true;
     area.setAttribute("aria-label", "Report");
@@ -90,15 +165,26 @@
     };
   }
 
+  /** @param {string} text */
+  function explain(text) {
+    if (/security policy|blocked by CSP|unsafe-eval/i.test(text)) failed(forbidden, text);
+    else if (/CompileError/.test(text)) failed(tooOld, text);
+    else if (/fetch|network|load/i.test(text) && /^(Type)?Error/.test(text)) notLoaded(text);
+    else failed("Moving Parts could not start. Reload the page; if it happens again, please report this text:", text);
+  }
+
+  // The single file is complete, so it has nothing to recover from.
+  function recoverIfHosted() {
+    return meta("files") ? recover() : Promise.resolve(false);
+  }
+
   window.movingPartsLoading = {
     done: done,
     crashed: crashed,
+    recover: recoverIfHosted,
+    beforeReload: beforeReload,
     failed: function (error) {
-      var text = String(error);
-      if (/security policy|blocked by CSP|unsafe-eval/i.test(text)) failed(forbidden, text);
-      else if (/CompileError/.test(text)) failed(tooOld, text);
-      else if (/^TypeError/.test(text) && /fetch|network|load/i.test(text)) notLoaded(text);
-      else failed("Moving Parts could not start. Reload the page; if it happens again, please report this text:", text);
+      recoverIfHosted().then(function () { explain(String(error)); });
     }
   };
 
@@ -146,7 +232,7 @@
   });
   if (inside) return;
   script.type = "module";
-  script.src = "start.js";
-  script.onerror = function () { notLoaded(); };
+  script.src = /** @type {HTMLLinkElement} */ (document.getElementById("start")).href;
+  script.onerror = function () { recover().then(function () { notLoaded(); }); };
   document.head.appendChild(script);
 })();

@@ -1,6 +1,8 @@
 // Defines an element that shows a live figure in any page:
 // <moving-parts explainer="quorum" params="n=3&w=2&r=2"></moving-parts>
 // The figure is an iframe in a shadow root, so the page's styles and scripts cannot change it, nor the figure the page.
+import { themeAround, watchTheme } from "./page-theme.js";
+
 (() => {
   "use strict";
   if (!window.customElements || customElements.get("moving-parts")) return;
@@ -29,29 +31,15 @@
     ":host{display:block;position:relative;contain:content;min-height:700px}",
     ":host([explainer=capacity]),:host([controls*=text]){min-height:1240px}",
     ':host([lesson]),:host([lesson-src]),:host([params*="lesson="]){min-height:840px}',
-    ":host([hidden]),img[hidden]{display:none}",
+    ":host([hidden]){display:none}",
     "iframe,button{border:0;width:100%;display:block;background:none;padding:0;cursor:pointer}",
     "iframe{height:100%;min-height:inherit}",
     "img{width:100%;height:auto;display:block}",
     "a,p{font:16px sans-serif;color:inherit;display:block;padding:12px}",
-    "span{position:absolute;bottom:0}",
+    "span,i{position:absolute;bottom:0}",
+    "i{width:1px;height:1px}",
     "@media print{iframe:not(.ready){display:none}}",
   ].join("");
-
-  // Finds out the theme of the page around a figure: light text means a dark theme.
-  /** @param {Element} element */
-  const themeAround = (element) => {
-    try {
-      const paper = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
-      if (!paper) throw new Error("there is no canvas");
-      paper.fillStyle = getComputedStyle(element).color;
-      paper.fillRect(0, 0, 1, 1);
-      const [red, green, blue] = paper.getImageData(0, 0, 1, 1).data;
-      return red * 0.299 + green * 0.587 + blue * 0.114 > 140 ? "dark" : "light";
-    } catch {
-      return matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
-    }
-  };
 
   // Slides of reveal.js and Slidev.
   const SLIDE = ".reveal, .slidev-page";
@@ -62,14 +50,6 @@
 
   /** @type {Set<MovingParts>} */
   const all = new Set();
-  // Pages change their theme by an attribute of their root or body, or follow the reader's system.
-  const changed = () => requestAnimationFrame(() => { for (const figure of all) figure.adapt(); });
-  const watched = { attributes: true, attributeFilter: ["class", "style", "data-theme", "data-color-mode", "data-bs-theme"] };
-  const themes = new MutationObserver(changed);
-  themes.observe(document.documentElement, watched);
-  addEventListener("DOMContentLoaded", () => themes.observe(document.body, watched));
-  if (document.body) themes.observe(document.body, watched);
-  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", changed);
   addEventListener("message", (event) => {
     const data = event.data;
     if (!data || typeof data !== "object" || data.movingParts !== 1) return;
@@ -92,6 +72,8 @@
     #number = 0;
     /** @type {object[]} Messages that wait until the figure is ready. */
     #waiting = [];
+    /** @type {object | null} The latest call of a step by its number, until the figure has gone there. */
+    #lastStep = null;
     #reopening = 0;
     // The theme that the figure has now.
     #theme = "";
@@ -103,6 +85,14 @@
     #ownLesson = "";
     /** @type {object | null} Stands for the request of that lesson, while it is under way and after it has failed. */
     #lessonRequest = null;
+
+    // Inherits the colour of the page's text.
+    #colourProbe = document.createElement("i");
+
+    constructor() {
+      super();
+      watchTheme(this.#colourProbe, () => this.isConnected && this.adapt());
+    }
 
     connectedCallback() {
       // Properties that were set before this script was loaded hide the accessors, so they are set again.
@@ -142,7 +132,8 @@
     /** Gives the figure the theme of the page around it, unless the `theme` attribute names one. */
     adapt(again = false) {
       const theme = ["light", "dark"].includes(this.theme) ? this.theme : themeAround(this);
-      for (const image of this.#shadow.querySelectorAll("img")) image.hidden = image.className !== theme;
+      const poster = this.#shadow.querySelector("img");
+      if (poster) poster.src = new URL(`posters/${encodeURIComponent(this.explainer)}-${theme}.svg`, base()).href;
       if (this.#frame) this.#frame.style.colorScheme = theme;
       if (this.#frame && (again || this.#theme !== theme)) this.#ask("look", { theme, accent: this.accent });
       this.#theme = theme;
@@ -155,6 +146,7 @@
       this.#shown = false;
       this.#alive = false;
       this.#waiting = [];
+      this.#lastStep = null;
       for (const [, done] of this.#stateRequests) done(null);
       this.#stateRequests.clear();
       this.#shadow.replaceChildren();
@@ -172,6 +164,7 @@
         element.textContent = style;
         this.#shadow.append(element);
       }
+      this.#shadow.append(this.#colourProbe);
       this.#size();
       if (this.explainer && !this.src) this.#poster();
       if (this.loading === "eager" || !near) this.load();
@@ -182,14 +175,10 @@
       const button = document.createElement("button");
       button.type = "button";
       button.setAttribute("aria-label", `Show the figure: ${this.#name()}`);
-      for (const theme of ["light", "dark"]) {
-        const image = document.createElement("img");
-        image.src = new URL(`posters/${encodeURIComponent(this.explainer)}-${theme}.svg`, base()).href;
-        image.alt = "";
-        image.className = theme;
-        image.onerror = () => image.remove();
-        button.append(image);
-      }
+      const image = document.createElement("img");
+      image.alt = "";
+      image.onerror = () => image.remove();
+      button.append(image);
       button.onclick = () => this.load();
       this.#shadow.append(button);
       this.adapt();
@@ -360,6 +349,14 @@
         }
         return;
       }
+      // The figure has reloaded itself, with the theme of its address and without the messages that it has not answered.
+      if (this.#shown && event === "loading") {
+        this.#shown = false;
+        this.adapt(true);
+        if (this.#lastStep) this.#waiting.push(this.#lastStep);
+        for (const number of this.#stateRequests.keys()) this.#ask("state", { number });
+      }
+      if (event === "stepchange") this.#lastStep = null;
       if (!this.#shown && event === "ready") {
         this.#shown = true;
         this.#show();
@@ -379,6 +376,7 @@
     /** @param {string} call */
     #ask(call, more = {}) {
       const message = { call, ...more };
+      if (call === "step") this.#lastStep = "to" in more && typeof more.to === "number" ? message : null;
       if (this.#shown) this.#send(message);
       else if (call !== "step" || this.#frame || this.#lessonRequest) this.#waiting.push(message);
     }

@@ -1,18 +1,32 @@
-// Registers the service worker, which stores the app on this machine, and tells the reader about new versions.
+// Tells the service worker what this page has opened, and tells the reader about new versions.
+import "./keep-offline.js";
+import { ask, registered } from "./worker-calls.js";
+
+/** @type {<Tag extends keyof HTMLElementTagNameMap>(kind: Tag, text: string, into: Element) => HTMLElementTagNameMap[Tag]} */
+const make = (kind, text, into) => {
+  const element = document.createElement(kind);
+  element.textContent = text;
+  into.append(element);
+  return element;
+};
+
+/**
+ * Whether a waiting worker is of this page's version, as it is after a page that was not stored. It then takes over.
+ * @param {ServiceWorker} worker
+ */
+const takesOver = (worker) => new Promise((done) => {
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = ({ data }) => done(data);
+  worker.postMessage({ takeIf: document.querySelector("meta[name=files]")?.getAttribute("content") }, [port2]);
+});
+
 /** @param {ServiceWorkerRegistration} registration */
-const offer = (registration) => {
+async function offer(registration) {
   const worker = registration.waiting;
-  if (!worker || !registration.active || document.querySelector(".new-version")) return;
+  if (!worker || !registration.active || await takesOver(worker) || document.querySelector(".new-version")) return;
   // No message interrupts a presentation or stands on a handout.
   const { dataset } = document.documentElement;
   if ("present" in dataset || /[?&](present|speaker|handout)\b/.test(location.search)) return;
-  /** @type {(kind: string, text: string, into: Element) => HTMLElement} */
-  const make = (kind, text, into) => {
-    const element = document.createElement(kind);
-    element.textContent = text;
-    into.append(element);
-    return element;
-  };
   const place = document.createElement("div");
   place.className = "notes new-version";
   const note = make("div", "", place);
@@ -20,20 +34,21 @@ const offer = (registration) => {
   note.setAttribute("role", "status");
   make("span", "A new version is available.", note);
   make("button", "Update now", note).onclick = () => {
+    // Another tab may have taken the new version in the meantime.
+    if (!registration.waiting) return location.reload();
     navigator.serviceWorker.addEventListener("controllerchange", () => location.reload(), { once: true });
-    worker.postMessage("take");
+    registration.waiting.postMessage("take");
   };
   make("button", "Later", note).onclick = () => {
     place.remove();
     // The focused button is gone, so the keyboard focus needs another place.
-    document.querySelector("header")?.querySelector("a")?.focus();
+    /** @type {HTMLElement | null} */ (document.querySelector("header .mark"))?.focus();
   };
   document.body.prepend(place);
-};
+}
 
-// In a sandboxed frame, any use of `serviceWorker` throws an error.
-try {
-  const registration = await navigator.serviceWorker.register("service-worker.js");
+/** @param {ServiceWorkerRegistration} registration */
+function watchForVersions(registration) {
   const watch = () => {
     const coming = registration.installing;
     coming?.addEventListener("statechange", () => { if (coming.state === "installed") offer(registration); });
@@ -41,6 +56,28 @@ try {
   registration.addEventListener("updatefound", watch);
   watch();
   offer(registration);
+}
+
+/** The worker stores what it hands on. This names what was loaded before it had the page, and the core of the app. */
+async function keepOpened() {
+  const { serviceWorker } = navigator;
+  const { active } = await serviceWorker.ready;
+  if (!serviceWorker.controller && active?.state === "activating") {
+    await new Promise((done) => serviceWorker.addEventListener("controllerchange", done));
+  }
+  const folder = new URL(".", location.href).href;
+  const loaded = performance.getEntriesByType("resource").filter(({ name }) => name.startsWith(folder));
+  const names = loaded.map(({ name }) => name.slice(folder.length)).filter((name) => !name.startsWith("stills/"));
+  const wishes = [`${document.documentElement.dataset.page ?? "app"}.html`, ...names].map((name) => `file/${name}`);
+  if (!navigator.connection?.saveData) wishes.push("core");
+  if (matchMedia("(display-mode: standalone)").matches) wishes.push("all");
+  await ask("keep", wishes);
+}
+
+try {
+  watchForVersions(await registered);
+  addEventListener("appinstalled", () => ask("keep", ["all"]).catch(() => {}));
+  await keepOpened();
 } catch {
-  // Without a service worker, the page works as well, but only with a network.
+  // Without a service worker, the page works as well, but only with a network. The next visit stores what is missing.
 }

@@ -2,15 +2,18 @@
 // @ts-check
 // The package's command: copies the built files into a site, or serves them.
 
-import { cpSync, existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { basename, extname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 
+import { copyFigures, copySite } from "./files.mjs";
+
 const SITE = fileURLToPath(new URL("../dist/", import.meta.url));
 const USAGE = `moving-parts copy FOLDER        puts the files into your site, such as public/figures
+  --only kafka,quorum           only what the figures of these explainers need
 moving-parts serve [--port N]   shows all explainers on http://127.0.0.1:8000`;
 
 /** @type {Record<string, string>} */
@@ -26,31 +29,27 @@ const MEDIA_TYPES = {
 };
 
 /**
- * The path at which a site serves a folder. Generators serve the contents of `public` or `static` at the root.
+ * The path at which a site serves a folder. Generators serve the contents of `public` or `static` at the root. MkDocs
+ * does so with `docs`, and GitHub Pages can.
  * @param {string} folder
  */
 function addressOf(folder) {
   const names = relative(".", folder).split(sep).filter(Boolean);
-  const root = names.findLastIndex((name) => name === "public" || name === "static");
+  const assets = names.findLastIndex((name) => name === "public" || name === "static");
+  const root = assets < 0 ? names.indexOf("docs") : assets;
   const served = root < 0 && names[0] === ".." ? [basename(folder)] : names.slice(root + 1);
   return ["", ...served.map(encodeURIComponent), ""].join("/");
 }
 
-/**
- * Files of an earlier version stay, because pages that are still open may ask for them.
- * @param {string} folder
- */
-function copy(folder) {
-  const page = join(folder, "index.html");
-  const isEarlierCopy = existsSync(page) && readFileSync(page, "utf8").includes("app_bg-");
-  if (!isEarlierCopy && existsSync(folder) && readdirSync(folder).some((name) => !name.startsWith("."))) {
-    throw new Error(`${folder} already has other files. Choose a new folder, such as ${join(folder, "figures")}.`);
-  }
-  cpSync(SITE, folder, { recursive: true });
-  console.log(`The files are in ${folder}. Paste these two lines into a page:
+/** @param {string} folder @param {string | undefined} only The names of explainers, with commas. */
+function copy(folder, only) {
+  const wanted = only?.split(",").map((slug) => slug.trim());
+  const what = wanted ? `figures of ${copyFigures(SITE, folder, wanted).join(", ")}` : "files";
+  if (!wanted) copySite(SITE, folder);
+  console.log(`The ${what} are in ${folder}. Paste these two lines into a page:
 
 <script src="${addressOf(resolve(folder))}embed.js" async></script>
-<moving-parts explainer="hash-ring"></moving-parts>
+<moving-parts explainer="${wanted?.[0] ?? "hash-ring"}"></moving-parts>
 
 If your site is not at the root of its domain, put its path at the start of src.`);
 }
@@ -83,12 +82,12 @@ function fail(message) {
 try {
   const { values, positionals: [command, ...rest] } = parseArgs({
     allowPositionals: true,
-    options: { port: { type: "string" }, help: { type: "boolean", short: "h" } },
+    options: { port: { type: "string" }, only: { type: "string" }, help: { type: "boolean", short: "h" } },
   });
   if (values.help) console.log(USAGE);
   else if (!existsSync(SITE)) fail("The site is not built. Install again with scripts allowed, or from the .tgz file.");
-  else if (command === "copy" && rest.length === 1 && rest[0]) copy(rest[0]);
-  else if (command === "serve" && rest.length === 0) serve(values.port ?? "8000");
+  else if (command === "copy" && rest.length === 1 && rest[0]) copy(rest[0], values.only);
+  else if (command === "serve" && rest.length === 0 && values.only === undefined) serve(values.port ?? "8000");
   else fail(USAGE);
 } catch (error) {
   fail(error instanceof Error ? error.message : String(error));

@@ -3,11 +3,18 @@ interface MovingPartsLoading {
   done(): void;
   crashed(report: string): void;
   failed(error: unknown): void;
+  recover(): Promise<boolean>;
+  beforeReload: object;
+  /** `start.js` adds this, so the single file lacks it. */
+  figureFile?(figure: SavedFigure): Promise<string>;
 }
 
 declare global {
   interface Window {
     movingPartsLoading: MovingPartsLoading;
+  }
+  interface Navigator {
+    connection?: { saveData?: boolean };
   }
 }
 

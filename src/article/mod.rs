@@ -10,7 +10,7 @@ pub use pictures::{Pictures, Stills};
 
 use crate::explainers::TOPICS;
 use crate::markup::top_bar::{CHEVRON, Depth, Topic, top_bar};
-use crate::markup::{Html, Words, address, div, fragment, icon, link, tag, written_page};
+use crate::markup::{Html, Words, address, div, fragment, icon, link, main_of, tag, written_page};
 use explainer::lesson::{RECAP, by_depth, timing};
 use explainer::words::count;
 use explainer::{Entry, Lesson, Registration};
@@ -53,7 +53,7 @@ pub fn write(topic: &Registration, pictures: &mut Pictures) -> String {
     let top = address::id(meta.slug, address::TOP);
     let page = div("reading").children([
         top_bar(&all_topics(), listed(topic), Depth::Read, &["#", &top].concat()),
-        tag("main").child(article.child(ending::ending(topic))),
+        main_of(meta.slug).child(article.child(ending::ending(topic))),
     ]);
     written_page(meta.slug, page)
 }

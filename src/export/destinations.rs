@@ -8,6 +8,8 @@ pub enum Form {
     /// The script `embed.js` and its element.
     Element,
     Iframe,
+    /// The figure as one file, and a frame that shows it.
+    File,
     /// The address of the figure alone, for a site that makes the frame itself.
     Address,
     /// A picture that links to the run.
@@ -19,7 +21,7 @@ pub enum Form {
 impl Form {
     /// Whether readers can play the figure in the other page.
     pub fn is_live(self) -> bool {
-        matches!(self, Form::Element | Form::Iframe | Form::Address)
+        matches!(self, Form::Element | Form::Iframe | Form::File | Form::Address)
     }
 }
 
@@ -30,11 +32,17 @@ pub struct Destination {
     pub advice: &'static str,
 }
 
-pub const DESTINATIONS: [Destination; 8] = [
+pub const DESTINATIONS: [Destination; 9] = [
     Destination {
-        name: "My own site (HTML, Jekyll, Astro, Docusaurus)",
+        name: "My own site (HTML, MkDocs, Astro, slides)",
         form: Form::Element,
         advice: "Paste the code into the page. The figure sets its own height, and loads when it comes near the screen.",
+    },
+    Destination {
+        name: "A file of my own, for any host or a disk",
+        form: Form::File,
+        advice: "The file has about 1 MB, needs no other site, and never changes. Open it as it is, or put it beside \
+                 your page and paste the code.",
     },
     Destination {
         name: "WordPress",

@@ -3,6 +3,8 @@
 
 /// The name of an article's start, in place of a step.
 pub const TOP: &str = "read";
+/// The place behind the bar at the top of a page.
+pub const CONTENT: &str = "content";
 /// The place in an article that says what real systems do.
 pub const REAL_SYSTEMS: &str = "real-systems";
 /// The pages that are no topic's: the front page, and how the models are checked.
@@ -10,6 +12,8 @@ pub const FRONT: &str = "index";
 pub const CHECKED: &str = "checked";
 /// The place of the front page's gallery.
 pub const ALL_TOPICS: &str = "topics";
+/// The place of the button that keeps the site offline.
+pub const OFFLINE: &str = "offline";
 /// What the build has written into a page stands between these.
 pub const MARKS: [&str; 2] = ["<!--written-->", "<!--/written-->"];
 

@@ -11,6 +11,11 @@ mod words;
 pub use html::{Html, button, div, drawing, escaped, fragment, icon, link, tag, thumbnail};
 pub use words::Words;
 
+/// The element to which a written page's `skip_link` leads.
+pub fn main_of(page: &str) -> Html {
+    tag("main").attr("id", &address::id(page, address::CONTENT)).attr("tabindex", "-1")
+}
+
 /// Marks the content of the page `NAME.html`, so that `web::dom::written` can find it and show it in any other page.
 pub fn written_page(name: &str, content: Html) -> String {
     let content = content.attr("id", &address::id(name, address::TOP)).attr("data-written", name);

@@ -32,6 +32,11 @@ pub fn neighbours(all: &[Topic], here: Topic) -> [Topic; 2] {
     place.map_or([here; 2], |place| [place + all.len() - 1, place + 1].map(|other| in_order[other % all.len()]))
 }
 
+/// The first link of a page, which only the keyboard reaches.
+pub fn skip_link(page: &str) -> Html {
+    link(&["#", &address::id(page, address::CONTENT)].concat()).class("to-content").text("Skip to the content")
+}
+
 pub fn logo() -> Html {
     let circle = |class, x, y, radius| tag("circle").class(class).attr("cx", x).attr("cy", y).attr("r", radius);
     let sign = tag("svg").attr("viewBox", "0 0 24 24").attr("aria-hidden", "true").children([
@@ -80,5 +85,5 @@ pub fn top_bar(all: &[Topic], here: Topic, depth: Depth, read: &str) -> Html {
         menu("menu more-menu", "More", DOTS),
     ]);
     let trail = div("trail").child(logo()).child(tag("details").class("menu").child(name).child(shelf));
-    tag("header").class("top-bar").children([trail, depths, tools])
+    tag("header").class("top-bar").children([skip_link(here.slug), trail, depths, tools])
 }

@@ -24,7 +24,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 const USAGE: &str = "usage: native digests | bench | posters DIR | front DIR | tell LINK\n\
-    | pages INDEX DIR [URL] | short-pages INDEX DIR [URL] | article SLUG DIR\n\
+    | pages|short-pages INDEX DIR [URL [REPOSITORY]] | article SLUG DIR\n\
     | read KIND FILE [ROLE=OPTION]… | recognise FILE | search QUERY | lessons DIR | check [LESSON.md]…\n\
     | draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]\n\
     | thumbnail LINK LEFT,TOP,RIGHT,BOTTOM [PARTS]\n\
@@ -66,10 +66,12 @@ fn main() -> ExitCode {
             }
             None => return usage(),
         },
-        [command @ ("pages" | "short-pages"), index, dir, url @ ..] => {
-            let url = url.first().copied().unwrap_or_default();
+        [command @ ("pages" | "short-pages"), index, dir, addresses @ ..] => {
+            let [url, repository] = [0, 1].map(|place| addresses.get(place).copied().unwrap_or_default());
             let stills = if *command == "pages" { Stills::Drawn } else { Stills::LeftOut };
-            if let Err(error) = pages::write(Path::new(index), Path::new(dir), url, stills) {
+            if let Err(error) =
+                pages::write(Path::new(index), Path::new(dir), pages::Addresses { url, repository }, stills)
+            {
                 eprintln!("{dir}: {error}");
                 return ExitCode::FAILURE;
             }

@@ -1,5 +1,7 @@
 //! Writes the site's pages, each from index.html with its own content, and the sitemap.
 
+use explainer::Entry;
+use explainer::lesson::{by_depth, timing};
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{REGISTRY, TOPICS};
 use moving_parts::front::courses;
@@ -12,6 +14,8 @@ use std::{fs, io};
 
 /// The page without content, which `embed.js` opens.
 const BARE: &str = "app.html";
+
+const NO_REPOSITORY: &str = "<meta name=\"repository\" content=\"\">";
 
 /// What a page shows before the program runs.
 struct Content {
@@ -33,25 +37,33 @@ struct HeadMetadata<'a> {
     alt: &'a str,
 }
 
-/// Writes all pages to `dir`. `url` ends with a slash. If it is empty, addresses are relative.
-pub fn write(index: &Path, dir: &Path, url: &str, stills: Stills) -> io::Result<()> {
-    let index = fs::read_to_string(index)?;
+/// Either may be empty.
+pub struct Addresses<'a> {
+    /// The site's own, with a slash at its end. Without it, addresses are relative.
+    pub url: &'a str,
+    pub repository: &'a str,
+}
+
+pub fn write(index: &Path, dir: &Path, Addresses { url, repository }: Addresses, stills: Stills) -> io::Result<()> {
+    let index = fs::read_to_string(index)?.replacen(NO_REPOSITORY, &repository_meta(repository), 1);
     let home = HeadMetadata {
-        title: "Moving Parts",
+        title: front_page::TITLE,
         claim: front_page::SENTENCE,
         file: "",
         card: "moving-parts",
         alt: "Six explainers of distributed systems",
     };
-    fs::write(dir.join(BARE), page(&index, &home, url, None)?)?;
+    // If the page is no figure after all, `start.js` makes this a link again.
+    let site_style = ["<link rel=\"stylesheet\" href=\"site.css\"", "<meta name=\"site-style\" content=\"site.css\""];
+    fs::write(dir.join(BARE), page(&index, &home, url, None)?.replacen(site_style[0], site_style[1], 1))?;
     let courses = courses::write()?;
     let courses = courses::read(&courses).ok_or_else(|| io::Error::other("the courses cannot be read back"))?;
-    let html = with_pictures(dir, stills, |pictures| front_page::write(&courses.ours, pictures))?;
+    let html = with_pictures(dir, stills, |pictures| front_page::write(&courses.ours, repository, pictures))?;
     let content = Content { name: FRONT, screen: "front", html };
     fs::write(dir.join(address::article(FRONT)), page(&index, &home, url, Some(content))?)?;
-    let (title, file) = (format!("{} · Moving Parts", checked::TITLE), address::article(CHECKED));
-    let words = HeadMetadata { title: &title, claim: checked::CLAIM, file: &file, ..home };
-    let content = Content { name: CHECKED, screen: "front", html: checked::write() };
+    let file = address::article(CHECKED);
+    let words = HeadMetadata { title: checked::TITLE, claim: checked::CLAIM, file: &file, ..home };
+    let content = Content { name: CHECKED, screen: "front", html: checked::write(repository) };
     fs::write(dir.join(&file), page(&index, &words, url, Some(content))?)?;
     if !url.is_empty() {
         fs::write(dir.join("sitemap.xml"), sitemap(url))?;
@@ -68,9 +80,36 @@ pub fn write(index: &Path, dir: &Path, url: &str, stills: Stills) -> io::Result<
         }
         let html = with_pictures(dir, stills, |pictures| article::write(topic, pictures))?;
         let content = Content { name: meta.slug, screen: "article", html };
-        fs::write(dir.join(&file), page(&index, &words, url, Some(content))?)?;
+        let end_of_head = [&learning_resource(topic.entry, url), "</head>"].concat();
+        fs::write(dir.join(&file), page(&index, &words, url, Some(content))?.replacen("</head>", &end_of_head, 1))?;
     }
     Ok(())
+}
+
+fn repository_meta(repository: &str) -> String {
+    NO_REPOSITORY.replace("\"\"", &format!("\"{}\"", escaped(repository)))
+}
+
+/// An article as schema.org describes it to search engines.
+fn learning_resource(entry: &Entry, url: &str) -> String {
+    let (meta, lessons) = (entry.meta, (entry.lessons)());
+    let minutes: u32 = by_depth(lessons).0.iter().map(|lesson| timing::minutes(lesson, meta.pace)).sum();
+    let address = (!url.is_empty()).then(|| ("url", [url, &address::article(meta.slug)].concat()));
+    let facts = [
+        ("@context", "https://schema.org"),
+        ("@type", "LearningResource"),
+        ("name", meta.title),
+        ("description", meta.claim),
+        ("teaches", meta.question),
+        ("learningResourceType", "interactive article"),
+        ("interactivityType", "mixed"),
+        ("inLanguage", "en"),
+        ("timeRequired", &format!("PT{minutes}M")),
+    ];
+    let facts = facts.map(|(name, text)| (name, text.to_string())).into_iter().chain(address);
+    let json = |text: String| text.replace('\\', "\\\\").replace('"', "\\\"").replace('<', "\\u003c");
+    let facts = String::from_iter(facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))));
+    format!("<script type=\"application/ld+json\">{{{facts}\"isAccessibleForFree\":true}}</script>\n")
 }
 
 /// Returns the HTML that `write` makes, and saves its pictures.
@@ -200,6 +239,17 @@ mod tests {
         let all = Vec::from_iter(map.descendants().filter(|it| it.has_tag_name("loc")).filter_map(|it| it.text()));
         assert_eq!(all.len(), REGISTRY.len() + 2);
         assert!(all.contains(&"https://x.org/a&b/") && all.contains(&"https://x.org/a&b/paxos.html"));
+    }
+
+    #[test]
+    fn every_article_is_described_in_valid_json() {
+        for entry in REGISTRY {
+            let script = learning_resource(entry, "https://x.org/");
+            let json = script.split_once('>').unwrap().1.split('<').next().unwrap();
+            let data: serde_json::Value = serde_json::from_str(json).unwrap();
+            assert_eq!(data["description"], entry.meta.claim);
+            assert_eq!(data["url"], format!("https://x.org/{}.html", entry.meta.slug));
+        }
     }
 
     #[test]

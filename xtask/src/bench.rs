@@ -24,7 +24,7 @@ pub fn run() -> Result<()> {
     let native = output_of(&native)?;
     eprintln!("Building the page, then measuring it");
     let (_, sizes) = site::build(&Options::new(Profile::Release), Path::new("dist"))?;
-    let bytes = sizes.first_load;
+    let bytes = sizes.first_load.brotli;
     let browser = ["--install-missing", "--dist", "dist", "bench"];
     let browser = output_of(&[&testing::BROWSER_TESTS[..], &browser].concat())?;
     let (about, browser) = browser.split_once('\n').context("the browser benchmark printed no results")?;

@@ -14,9 +14,8 @@ pub struct Build {
     /// Build as `serve` does: much sooner, but with much larger files
     #[clap(long)]
     dev: bool,
-    /// The site's future address, such as https://example.org/figures/: link previews need full addresses
-    #[clap(long, value_parser = site::address, default_value = "")]
-    url: String,
+    #[clap(flatten)]
+    addresses: site::Addresses,
     /// Also build moving-parts.html, a single file that contains the whole app and opens from a disk
     #[clap(long)]
     single_file: bool,
@@ -27,10 +26,10 @@ pub struct Build {
 
 impl Build {
     pub fn run(self) -> Result<()> {
-        let Build { out, dev, url, single_file, limits } = self;
+        let Build { out, dev, addresses, single_file, limits } = self;
         let profile = if dev { site::Profile::Quick } else { site::Profile::Release };
-        let without_url = url.is_empty();
-        let options = site::Options { url, single_file, ..site::Options::new(profile) };
+        let without_url = addresses.url.is_empty();
+        let options = site::Options { addresses, single_file, ..site::Options::new(profile) };
         let (built, report) = site::build(&options, &out)?;
         if !dev {
             println!("\n{}\nThe files are in {}", report.table(), out.display());

@@ -9,16 +9,24 @@ use crate::modules::{self, Modules};
 use crate::site::Site;
 
 /// Suffixes of files whose URLs are stored elsewhere: in other sites' pages, in installed apps, in the browser's
-/// registration of the service worker. These files keep their names.
-const KEEPS_ITS_NAME: &[&str] = &[".html", ".webmanifest", "embed.js", "service-worker.js"];
+/// registration of the service worker, in pages that a browser has cached. These files keep their names.
+const KEEPS_ITS_NAME: &[&str] = &[".html", ".webmanifest", "boot.js", "embed.js", "service-worker.js", "licences.txt"];
 /// Folders of pictures, which keep their names because code puts those together.
 const PICTURES: &[&str] = &["thumbnails/", "front/"];
 /// Extensions of text files, which may refer to other files.
 const MAY_REFER: &[&str] = &[".html", ".css", ".js", ".mjs", ".json", ".webmanifest"];
 
 /// How the names begin of files that index.html refers to but that the first visit does not load.
-const NOT_IN_FIRST_LOAD: &[&str] =
-    &["offline.js", "plain.css", "icons/192.png", "search.txt", "courses.txt", "lessons/"];
+const NOT_IN_FIRST_LOAD: &[&str] = &[
+    "licences.txt",
+    "offline.js",
+    "save-figure.js",
+    "plain.css",
+    "icons/192.png",
+    "search.txt",
+    "courses.txt",
+    "lessons/",
+];
 
 /// Renames every file that index.html refers to, directly or through another file, and updates the references. Files
 /// without a reference keep their names, because code may load them by name.
@@ -106,9 +114,12 @@ fn has_ending(name: &str, endings: &[&str]) -> bool {
     endings.iter().any(|ending| name.ends_with(ending))
 }
 
-fn hashed_name(name: &str, content: &[u8]) -> String {
-    let digest = Sha256::digest(content);
-    let hash: String = digest.iter().take(4).map(|byte| format!("{byte:02x}")).collect();
+pub fn digest(content: &[u8]) -> String {
+    Sha256::digest(content).iter().take(4).map(|byte| format!("{byte:02x}")).collect()
+}
+
+pub fn hashed_name(name: &str, content: &[u8]) -> String {
+    let hash = digest(content);
     let stem_end = name.rfind('.').filter(|dot| *dot > name.rfind('/').map_or(0, |slash| slash + 1));
     let (stem, extension) = name.split_at(stem_end.unwrap_or(name.len()));
     format!("{stem}-{hash}{extension}")

@@ -3,13 +3,14 @@
 mod bench;
 mod build;
 mod commands;
+mod file_list;
 mod glue;
 mod hashing;
 mod licences;
 mod linker;
 mod modules;
 mod new_topic;
-mod offline;
+mod notices;
 mod package;
 mod packer;
 mod progress;
@@ -64,7 +65,11 @@ enum Command {
         seed: String,
     },
     /// Print how much a figure of each explainer downloads in a post
-    Figures,
+    Figures {
+        /// List the functions that all figures share instead, with their sizes
+        #[clap(long)]
+        shared: bool,
+    },
     /// Measure the algorithms in native code and in a browser, and how long a frame takes to draw
     Bench,
 }
@@ -98,7 +103,13 @@ fn run(command: Command) -> Result<()> {
             let options = ["soak", "--minutes", &minutes, "--explainer", &explainer, "--seed", &seed];
             commands::cargo(&[&testing::BROWSER_TESTS[..], &["--install-missing", "--dist", "dist"], &options].concat())
         }
-        Command::Figures => {
+        Command::Figures { shared: true } => {
+            let options = site::Options::new(site::Profile::Release);
+            let app = modules::compile(options.topics.package(), options.profile, &options.progress)?;
+            print!("{}", sizes::by_function(app.shared_functions()));
+            Ok(())
+        }
+        Command::Figures { shared: false } => {
             let out = toolchain::metadata().target_directory.join("figures");
             let (_, report) = site::build(&site::Options::new(site::Profile::Release), out.as_std_path())?;
             println!("\n{}", report.table());

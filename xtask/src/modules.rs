@@ -101,6 +101,10 @@ impl App {
         Ok((self.files(&self.program.in_modules(&self.modules), &modules)?, modules))
     }
 
+    pub fn shared_functions(&self) -> Vec<(&str, usize)> {
+        self.program.shared_functions(&self.modules)
+    }
+
     fn loader(&self, modules: &Modules) -> Result<String> {
         ensure!(LOADER.contains(EMPTY_LIST), "loader.js has no `{EMPTY_LIST}`");
         let mut loader = LOADER.replace(EMPTY_LIST, &format!("const FILES = {};", serde_json::to_string(modules)?));

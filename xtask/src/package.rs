@@ -8,11 +8,9 @@ use serde_json::Value;
 
 use crate::packer::Packer;
 use crate::site::{self, Files, Options, Profile};
-use crate::{licences, single, toolchain};
+use crate::{single, toolchain};
 
 const SITE: &str = "dist";
-/// The licence file is inside `dist`, so that every copy of the site includes it.
-const LICENCES: &str = "dist/licences.txt";
 
 #[derive(clap::Parser)]
 pub struct Package {
@@ -29,11 +27,8 @@ impl Package {
         let mut manifest: Value = serde_json::from_slice(&fs::read("package.json")?)?;
         let version = toolchain::metadata().root_package().context("there is no Cargo.toml")?.version.to_string();
         ensure!(manifest["version"] == version, "package.json must have the version of Cargo.toml, {version}");
-        let licences = licences::text()?;
         if self.from.is_none() {
             site::build(&Options::new(Profile::Release), Path::new(SITE))?;
-            // Write the licences to disk too, because npm packs `dist` itself when it installs from git.
-            fs::write(LICENCES, &licences)?;
         }
         let built = self.from.unwrap_or(SITE.into());
         ensure!(built.join("embed.js").is_file(), "{} has no build of this app", built.display());
@@ -41,7 +36,6 @@ impl Package {
         // The archives contain the built site, so remove the scripts that npm would otherwise run or warn about.
         manifest.as_object_mut().context("package.json is not an object")?.remove("scripts");
         files.insert("package.json".into(), serde_json::to_vec_pretty(&manifest)?);
-        files.insert(LICENCES.into(), licences.into_bytes());
 
         fs::create_dir_all(&self.out)?;
         let name = format!("moving-parts-{version}");

@@ -1,5 +1,6 @@
 //! Compresses with the program `xtask/packer`, which is compiled when it is first needed.
 
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -8,6 +9,8 @@ use anyhow::{Context, Result, ensure};
 
 use crate::site::Files;
 use crate::{commands, toolchain};
+
+type File<'a> = (&'a String, &'a Vec<u8>);
 
 pub struct Packer(PathBuf);
 
@@ -20,6 +23,13 @@ impl Packer {
     /// At quality 11, as a host sends a file.
     pub fn brotli(&self, bytes: &[u8]) -> Result<Vec<u8>> {
         self.run("brotli", bytes)
+    }
+
+    /// The size of each file after gzip.
+    pub fn gzip_sizes<'a>(&self, files: impl IntoIterator<Item = File<'a>>) -> Result<BTreeMap<String, usize>> {
+        let files = Vec::from_iter(files);
+        let sizes = String::from_utf8(self.run("gzip-sizes", &listed("", files.clone()))?)?;
+        files.into_iter().zip(sizes.lines()).map(|((name, _), size)| Ok((name.clone(), size.parse()?))).collect()
     }
 
     pub fn lzma(&self, bytes: &[u8]) -> Result<Vec<u8>> {
@@ -47,7 +57,7 @@ impl Packer {
     }
 }
 
-fn listed(folder: &str, files: &Files) -> Vec<u8> {
+fn listed<'a>(folder: &str, files: impl IntoIterator<Item = File<'a>>) -> Vec<u8> {
     let mut list = Vec::new();
     for (path, bytes) in files {
         list.extend_from_slice(format!("{} {folder}/{path}\n", bytes.len()).as_bytes());

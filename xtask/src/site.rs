@@ -11,7 +11,7 @@ use cargo_metadata::camino::Utf8PathBuf;
 
 use crate::packer::Packer;
 use crate::progress::Progress;
-use crate::{commands, glue, hashing, modules, offline, single, sizes, toolchain};
+use crate::{commands, file_list, glue, hashing, licences, modules, notices, single, sizes, toolchain};
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Profile {
@@ -68,8 +68,7 @@ impl Topics {
 pub struct Options {
     pub profile: Profile,
     pub topics: Topics,
-    /// The site's future address, with a slash at its end. Empty if it is unknown.
-    pub url: String,
+    pub addresses: Addresses,
     /// Whether to build the single file as well.
     pub single_file: bool,
     /// Whether the service worker caches the app. During development, its cache would hide changes.
@@ -84,7 +83,7 @@ impl Options {
         Options {
             profile,
             topics: Topics::All,
-            url: String::new(),
+            addresses: Addresses::default(),
             single_file: false,
             works_offline: profile == Profile::Release,
             native: None,
@@ -93,8 +92,19 @@ impl Options {
     }
 }
 
+/// Where the site and its source will be. Each address ends with a slash, or is empty if it is unknown.
+#[derive(Clone, Default, clap::Args)]
+pub struct Addresses {
+    /// The site's future address, such as https://example.org/figures/: link previews need full addresses
+    #[clap(long, value_parser = address, default_value = "")]
+    pub url: String,
+    /// The address of the source code, which the front page and the report of a crash link to
+    #[clap(long, value_parser = address, default_value = "")]
+    pub repository: String,
+}
+
 /// Checks an address and adds a slash at its end.
-pub fn address(text: &str) -> std::result::Result<String, String> {
+fn address(text: &str) -> std::result::Result<String, String> {
     let known = text.starts_with("https://") || text.starts_with("http://");
     match text {
         "" => Ok(String::new()),
@@ -103,26 +113,27 @@ pub fn address(text: &str) -> std::result::Result<String, String> {
     }
 }
 
-/// The page's only style sheet, and the files in `assets/` that it consists of.
+/// The style sheet of every page, and the one that a figure does without.
 pub const STYLE: &str = "style.css";
-const STYLE_SOURCES: [&str; 11] = [
-    "loading.css",
-    "app.css",
-    "page.css",
-    "words.css",
-    "top-bar.css",
-    "explore.css",
-    "article.css",
-    "front.css",
-    "learning.css",
-    "workbench.css",
-    "board.css",
+pub const SITE_STYLE: &str = "site.css";
+/// The files in `assets/` that each consists of.
+const STYLE_SOURCES: [(&str, &[&str]); 2] = [
+    (STYLE, &["loading.css", "app.css", "page.css", "words.css"]),
+    (
+        SITE_STYLE,
+        &["top-bar.css", "explore.css", "article.css", "front.css", "learning.css", "workbench.css", "board.css"],
+    ),
 ];
+
+pub const WORKER: &str = "service-worker.js";
+/// Readers wait for these files, so they lose their comments.
+const MINIFIED: [&str; 5] = [STYLE, SITE_STYLE, "boot.js", "start.js", "embed.js"];
 
 /// The contents of files by their paths.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// A finished build.
+#[derive(Default)]
 pub struct Site {
     /// Each file's content by its path in the folder.
     pub files: BTreeMap<String, Vec<u8>>,
@@ -143,7 +154,7 @@ pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
     });
     let (app, pages) = (app?, pages.map_err(|_| anyhow!("writing the pages panicked"))??);
     let (site, report) = thread::scope(|scope| {
-        let single_file = options.single_file.then(|| scope.spawn(|| single_file(&app, &pages)));
+        let single_file = options.single_file.then(|| scope.spawn(|| single_file(&app, &pages, options)));
         let (mut site, report) = assemble(&app, pages.clone(), options)?;
         if let Some(file) = single_file {
             let file = file.join().map_err(|_| anyhow!("making the single file panicked"))??;
@@ -177,19 +188,32 @@ fn pages(options: &Options) -> Result<Files> {
     run(&["posters", &format!("{folder}/posters")])?;
     run(&["front", &folder])?;
     let pages = if profile == Profile::Release { "pages" } else { "short-pages" };
-    run(&[pages, "index.html", &folder, &options.url])?;
+    run(&[pages, "index.html", &folder, &options.addresses.url, options.addresses.repository.trim_end_matches('/')])?;
 
     let mut files = read_tree(&staging)?;
     for (name, page) in files.iter().filter(|(name, _)| name.ends_with(".html")) {
         ensure_nothing_inline(name, &String::from_utf8_lossy(page))?;
     }
-    let mut style = Vec::new();
-    for name in STYLE_SOURCES {
-        style.extend(files.remove(name).with_context(|| format!("there is no {name}"))?);
+    for (sheet, sources) in STYLE_SOURCES {
+        let mut style = Vec::new();
+        for name in sources {
+            style.extend(files.remove(*name).with_context(|| format!("there is no {name}"))?);
+        }
+        files.insert(sheet.into(), style);
     }
-    files.insert(STYLE.into(), style);
+    let embed = single::script("assets/embed.js")?;
+    files.remove("page-theme.js");
+    // A block keeps the names of the imported file out of the host's page.
+    files.insert("embed.js".into(), format!("{{\n{embed}}}\n").into_bytes());
+    files.extend(notices::pages(&options.addresses.url));
+    // Finding the notices may download every library of the workspace, for which a quick build should not wait.
+    let notices = if profile == Profile::Release { licences::text()? } else { "A release has the notices.".into() };
+    files.insert(licences::NAME.into(), notices.into_bytes());
+    if !options.works_offline {
+        files.insert(WORKER.into(), include_str!("no_service_worker.js").into());
+    }
     if profile != Profile::Quick {
-        for name in [STYLE, "boot.js", "start.js", "embed.js"] {
+        for name in MINIFIED {
             let file = files.get_mut(name).with_context(|| format!("there is no {name}"))?;
             let mut text = glue::without_comments(std::str::from_utf8(file)?)?;
             if name.ends_with(".css") {
@@ -222,18 +246,25 @@ fn assemble(app: &modules::App, mut files: Files, options: &Options) -> Result<(
     let (program, modules) =
         if options.profile == Profile::Release { app.in_modules()? } else { (app.whole()?, modules::Modules::new()) };
     files.extend(program);
+    let page_digests = file_list::page_digests(&files);
     let mut site = hashing::with_hashed_names(files, &modules)?;
-    offline::finish(&mut site, options.works_offline)?;
-    let mut report = sizes::Report::default();
-    if options.profile == Profile::Release {
-        report = sizes::measure(&site, &Packer::compile()?)?;
-        site.files.insert(sizes::FIGURES.into(), report.for_share_dialog().into_bytes());
+    if options.profile == Profile::Quick {
+        return Ok((site, sizes::Report::default()));
     }
+    let page = single::figure_page(&site.files, &options.addresses)?.into_bytes();
+    site.files.insert(hashing::hashed_name(single::FIGURE_PAGE, &page), page);
+    let packer = Packer::compile()?;
+    let mut gzip = packer.gzip_sizes(site.files.iter().filter(|(name, _)| file_list::is_listed(name)))?;
+    let report = sizes::measure(&site, &gzip, &packer)?;
+    let figures = Files::from([(sizes::FIGURES.into(), report.for_share_dialog().into_bytes())]);
+    gzip.extend(packer.gzip_sizes(&figures)?);
+    site.files.extend(figures);
+    file_list::add(&mut site, &options.topics.slugs(), &page_digests, &gzip)?;
     Ok((site, report))
 }
 
-fn single_file(app: &modules::App, pages: &Files) -> Result<String> {
-    single::file(&pages.clone().into_iter().chain(app.whole()?).collect(), &Packer::compile()?)
+fn single_file(app: &modules::App, pages: &Files, options: &Options) -> Result<String> {
+    single::file(&pages.clone().into_iter().chain(app.whole()?).collect(), &options.addresses, &Packer::compile()?)
 }
 
 /// Refuses a folder with files that are not an earlier build, because the new build deletes the folder's content.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
-use std::thread;
+use std::{fmt, thread};
 
 use anyhow::{Context, Result, ensure};
 
@@ -24,27 +24,40 @@ const LESSON: &str = "lesson";
 const CALCULATOR: &str = "calculator";
 
 /// How the names begin of the files in the first load that a figure does without.
-const FRONT_PAGE_ONLY: [&str; 5] = ["index.html", "first-screen-", "front-", "icon-", "app.webmanifest"];
+const FRONT_PAGE_ONLY: [&str; 6] = ["index.html", "site-", "first-screen-", "front-", "icon-", "app.webmanifest"];
 
-/// The sizes of a release build, in bytes after Brotli.
+/// Bytes as a host sends them.
+#[derive(Clone, Copy, Default)]
+pub struct Size {
+    pub brotli: usize,
+    gzip: usize,
+}
+
+impl fmt::Display for Size {
+    fn fmt(&self, to: &mut fmt::Formatter) -> fmt::Result {
+        to.pad(&format!("{} ({})", self.brotli.div_ceil(1000), self.gzip.div_ceil(1000)))
+    }
+}
+
+/// The sizes of a release build.
 #[derive(Default)]
 pub struct Report {
-    pub first_load: usize,
+    pub first_load: Size,
     /// What all figures have in common. A post with several figures downloads it once.
-    shared: usize,
+    shared: Size,
     /// What the editor adds to the figure of a calculator.
-    editor: usize,
+    editor: Size,
     figures: Vec<Figure>,
 }
 
 /// What a post downloads for one figure until it is ready, with any settings and actions.
 struct Figure {
     slug: String,
-    plain: usize,
-    with_lesson: usize,
+    plain: Size,
+    with_lesson: Size,
 }
 
-pub fn measure(site: &Site, packer: &Packer) -> Result<Report> {
+pub fn measure(site: &Site, gzip: &BTreeMap<String, usize>, packer: &Packer) -> Result<Report> {
     let files_of = |module: &str| -> BTreeSet<&str> {
         site.modules.get(module).into_iter().flatten().map(String::as_str).collect()
     };
@@ -56,7 +69,7 @@ pub fn measure(site: &Site, packer: &Packer) -> Result<Report> {
     let mut figures = Vec::new();
     for module in site.modules.keys().filter_map(|module| module.strip_suffix(EXTRAS)) {
         let slug = module.replace('_', "-");
-        let is_poster = |name: &&str| ["light", "dark"].iter().any(|it| **name == format!("posters/{slug}-{it}.svg"));
+        let is_poster = |name: &&str| **name == format!("posters/{slug}-light.svg");
         let posters = site.files.keys().map(String::as_str).filter(is_poster).collect();
         let plain = &(&shared | &posters) | &files_of(module);
         let mut with_lesson = &(&plain | &files_of(LESSON)) | &files_of(&format!("{module}{EXTRAS}"));
@@ -70,7 +83,10 @@ pub fn measure(site: &Site, packer: &Packer) -> Result<Report> {
     let measured =
         figures.iter().flat_map(|(_, _, with_lesson)| with_lesson).chain(&first_load).chain(&editor).copied().collect();
     let sizes = brotli_sizes(site, &measured, packer)?;
-    let total = |names: &BTreeSet<&str>| names.iter().filter_map(|name| sizes.get(name)).sum();
+    let total = |names: &BTreeSet<&str>| Size {
+        brotli: names.iter().filter_map(|name| sizes.get(name)).sum(),
+        gzip: names.iter().filter_map(|name| gzip.get(*name)).sum(),
+    };
     let figure = |(slug, plain, with_lesson)| Figure { slug, plain: total(&plain), with_lesson: total(&with_lesson) };
     Ok(Report {
         first_load: total(&first_load),
@@ -83,21 +99,23 @@ pub fn measure(site: &Site, packer: &Packer) -> Result<Report> {
 impl Report {
     /// The sizes for people to read.
     pub fn table(&self) -> String {
-        let kb = |bytes: usize| bytes.div_ceil(1000);
-        let mut table = format!("{:20} {:>8} {:>14}\n", "KB in a post", "figure", "with a lesson");
+        let mut table = format!("{:20} {:>10} {:>14}\n", "KB in a post", "figure", "with a lesson");
         for Figure { slug, plain, with_lesson } in &self.figures {
-            table += &format!("{slug:20} {:>8} {:>14}\n", kb(*plain), kb(*with_lesson));
+            table += &format!("{slug:20} {plain:>10} {with_lesson:>14}\n");
         }
-        table += &format!("\nAll figures of a post share {} KB of that. ", kb(self.shared));
-        table += &format!("The editor of a calculator adds {} KB.\n", kb(self.editor));
-        table += &format!("The front page loads {} KB, and then its pictures and explainers.\n", kb(self.first_load));
-        table + "Sizes are after Brotli at quality 11, as a host sends the files."
+        table += &format!("\nAll figures of a post share {} KB of that. ", self.shared);
+        table += &format!("The editor of a calculator adds {} KB.\n", self.editor);
+        table += &format!("The front page loads {} KB, and then its pictures and explainers.\n", self.first_load);
+        table + "Sizes are after Brotli at quality 11, and in brackets after gzip."
     }
 
-    /// The content of the file `FIGURES`: on each line, a slug and four sizes.
+    /// The content of the file `FIGURES`: on each line, a slug, four sizes after Brotli, and the same after gzip.
     pub fn for_share_dialog(&self) -> String {
-        let line =
-            |it: &Figure| format!("{} {} {} {} {}\n", it.slug, it.plain, it.with_lesson, self.shared, self.editor);
+        let line = |it: &Figure| {
+            let sizes = [it.plain, it.with_lesson, self.shared, self.editor];
+            let numbers = [sizes.map(|size| size.brotli.to_string()), sizes.map(|size| size.gzip.to_string())];
+            format!("{} {}\n", it.slug, numbers.concat().join(" "))
+        };
         self.figures.iter().map(line).collect()
     }
 
@@ -112,12 +130,18 @@ impl Report {
         let limit_of = |name: &str| {
             limits.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.trim().parse::<usize>().ok())
         };
-        let complaint = |Figure { slug, plain, .. }: &Figure| {
+        let complaint = |Figure { slug, plain: Size { brotli: plain, .. }, .. }: &Figure| {
             let limit = limit_of(slug).or(limit_of("others")).unwrap_or(0);
             (*plain > limit).then(|| format!("a figure of {slug} has {plain} bytes, and {LIMITS} allows {limit}"))
         };
         self.figures.iter().filter_map(complaint).collect()
     }
+}
+
+/// A line for each function with its bytes before compression, the largest first.
+pub fn by_function(mut functions: Vec<(&str, usize)>) -> String {
+    functions.sort_by_key(|(_, bytes)| std::cmp::Reverse(*bytes));
+    functions.into_iter().map(|(name, bytes)| format!("{bytes:>6} {name}\n")).collect()
 }
 
 /// Compresses files in parallel, because each takes about a second.
@@ -143,7 +167,11 @@ mod tests {
 
     #[test]
     fn a_figure_over_its_limit_is_named() {
-        let figure = |slug: &str, plain| Figure { slug: slug.into(), plain, with_lesson: 999 };
+        let figure = |slug: &str, brotli| Figure {
+            slug: slug.into(),
+            plain: Size { brotli, gzip: 999 },
+            with_lesson: Size::default(),
+        };
         let figures = vec![figure("raft", 300), figure("raft-2", 300), figure("ring", 200)];
         let report = Report { figures, ..Report::default() };
         assert_eq!(

@@ -3,10 +3,11 @@
 use super::{footer, header, shelves};
 use crate::explainers::REGISTRY;
 use crate::markup::address::{self, CHECKED};
-use crate::markup::{Html, div, link, tag, thumbnail, written_page};
+use crate::markup::{Html, div, link, main_of, tag, thumbnail, written_page};
 use explainer::Meta;
 
-pub const TITLE: &str = "How the models are checked";
+pub const TITLE: &str = "How the models are checked · Moving Parts";
+const HEADING: &str = "How the models are checked";
 pub const CLAIM: &str = "A picture can be convincing and wrong. So we put the same questions to our models and to \
                          the real systems.";
 
@@ -20,15 +21,15 @@ const LIMITS: &str = "Where no program can be run, a model is compared with publ
     where chance plays a part, within a tolerance. The counts have different units, so they cannot be added up. They \
     cover only what each line names: every article ends with the ways in which its model is simpler.";
 
-pub fn write() -> String {
+pub fn write(repository: &str) -> String {
     let step = |(title, text)| tag("li").class("card").child(tag("b").text(title)).child(tag("p").text(text));
     let compared = REGISTRY.iter().filter(|entry| !entry.meta.agreements().is_empty()).count();
     let extent = format!("{compared} of the {} topics have such comparisons. ", REGISTRY.len());
     let again = tag("p")
         .text("With the source code, you can try inputs that nobody has seen: ")
         .child(tag("code").text("cargo xtask truth queues --seed 4711"));
-    let main = tag("main").children([
-        tag("h1").attr("tabindex", "-1").text(TITLE),
+    let main = main_of(CHECKED).children([
+        tag("h1").attr("tabindex", "-1").text(HEADING),
         tag("p").class("section-about").text(CLAIM),
         tag("ol").class("bare method").children(METHOD.map(step)),
         tag("p").text(&extent).text(LIMITS),
@@ -37,7 +38,14 @@ pub fn write() -> String {
     let shelves = shelves().into_iter().map(|(shelf, topics)| {
         tag("section").child(tag("h2").text(shelf.title())).children(topics.into_iter().map(comparisons))
     });
-    written_page(CHECKED, div("home checked").children([header(CHECKED), main.children(shelves), footer()]))
+    written_page(
+        CHECKED,
+        div("home checked").attr("data-title", TITLE).children([
+            header(CHECKED),
+            main.children(shelves),
+            footer(repository),
+        ]),
+    )
 }
 
 fn comparisons(meta: &Meta) -> Html {

@@ -14,12 +14,13 @@ use crate::article::Pictures;
 use crate::explainers::{TOPICS, find};
 use crate::learning::progress::Progress;
 use crate::markup::address::{self, ALL_TOPICS, CHECKED, FRONT};
-use crate::markup::top_bar::{logo, search_field};
-use crate::markup::{Html, button, div, icon, link, tag, thumbnail, written_page};
+use crate::markup::top_bar::{logo, search_field, skip_link};
+use crate::markup::{Html, button, div, icon, link, main_of, tag, thumbnail, written_page};
 use draw::scene::Scene;
 use explainer::words::count;
 use explainer::{Parts, View};
 
+pub const TITLE: &str = "Moving Parts: distributed systems, explained with live simulations";
 pub const SENTENCE: &str = "See how distributed systems work, by running them and breaking them.";
 const COURSES: &str = "courses";
 const TEACHERS: &str = "teachers";
@@ -27,11 +28,12 @@ const MENU: &str = "M4 6h16M4 12h16M4 18h16";
 /// The lesson with which teachers try presenting.
 const SAMPLE_LESSON: &str = "#/hash-ring?lesson=shop.1";
 
-/// The page between its `address::MARKS`. Its stills and the topics' thumbnails go to `pictures`.
-pub fn write(courses: &[OurCourse], pictures: &mut Pictures) -> String {
+/// The page between its `address::MARKS`. Its stills and the topics' thumbnails go to `pictures`. `repository`
+/// may be empty.
+pub fn write(courses: &[OurCourse], repository: &str, pictures: &mut Pictures) -> String {
     let about =
         format!("Our {} put the lessons in order, and remember where you stopped.", count(courses.len(), "course"));
-    let main = tag("main").children([
+    let main = main_of(FRONT).children([
         first_screen::write(courses.first(), pictures),
         gallery::write(pictures),
         section(COURSES, "Or follow a path", &about).child(paths(courses, &Progress::default(), thumbnail)),
@@ -40,7 +42,14 @@ pub fn write(courses: &[OurCourse], pictures: &mut Pictures) -> String {
         own_data(),
         for_teachers(),
     ]);
-    written_page(FRONT, div("home").children([header(FRONT), main, footer()]))
+    written_page(
+        FRONT,
+        div("home").attr("data-title", TITLE).children([
+            header(FRONT),
+            main,
+            footer(repository).attr("id", &address::id(FRONT, address::OFFLINE)),
+        ]),
+    )
 }
 
 fn section(place: &str, title: &str, about: &str) -> Html {
@@ -64,16 +73,15 @@ fn header(page: &str) -> Html {
     ];
     let menu = [tag("summary").label("Menu").child(icon(MENU)), div("menu-list").children(links.clone())];
     let row = tag("nav").label("This site").children(links);
-    tag("header").children([logo(), row, search_field(), tag("details").class("menu").children(menu)])
+    tag("header").children([skip_link(page), logo(), row, search_field(), tag("details").class("menu").children(menu)])
 }
 
-fn footer() -> Html {
-    tag("footer").children([
-        logo(),
-        link(&address::article(CHECKED)).text("How the models are checked"),
-        tag("span").text("No account, no tracking"),
-        tag("span").text("MIT or Apache 2.0"),
-    ])
+fn footer(repository: &str) -> Html {
+    let source = (!repository.is_empty()).then(|| link(repository).text("Source code"));
+    tag("footer")
+        .children([tag("keep-offline"), logo(), link(&address::article(CHECKED)).text("How the models are checked")])
+        .children(source)
+        .children([link("licences.txt").text("MIT or Apache 2.0"), tag("span").text("No account, no tracking")])
 }
 
 fn own_data() -> Html {

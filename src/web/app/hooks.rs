@@ -1,22 +1,18 @@
 //! Hooks for JavaScript: entry points for tests and benchmarks, and the panic message.
 
+use crate::web::dom::hosting;
 use crate::web::loading::topics;
 use explainer::Entry;
-use js_sys::{Function, Object, Promise, Reflect};
+use js_sys::{Object, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// Shows a message after a panic, which ends this program. The message comes from `assets/boot.js`, which still runs.
 pub fn on_panic() {
     std::panic::set_hook(Box::new(|info| {
-        let text = format!("{info}");
-        let call = || {
-            let loading = Reflect::get(&web_sys::window()?.into(), &"movingPartsLoading".into()).ok()?;
-            let crashed: Function = Reflect::get(&loading, &"crashed".into()).ok()?.dyn_into().ok()?;
-            crashed.call1(&JsValue::NULL, &JsValue::from_str(&text)).ok()
-        };
-        if call().is_none() {
-            web_sys::console::error_1(&JsValue::from_str(&text));
+        let text = JsValue::from_str(&format!("{info}"));
+        if hosting::call("crashed", &text).is_none() {
+            web_sys::console::error_1(&text);
         }
     }));
 }

@@ -7,7 +7,7 @@ mod own_lesson;
 mod topic_page;
 
 use crate::web::dom::signal::State;
-use crate::web::dom::{browser, frame, ui, written};
+use crate::web::dom::{browser, frame, site, ui, written};
 use crate::web::loading::topics;
 use crate::web::screens::{article, front};
 use crate::web::state::arrival;
@@ -36,9 +36,10 @@ pub fn start() {
 }
 
 /// Parses the link in the URL fragment. On an explainer's own page, such as `kafka.html`, an empty fragment selects
-/// that explainer.
+/// that explainer, and on a page that has only figures, its own link.
 fn link_in_address() -> (Link, Vec<Complaint>) {
     let fragment = browser::fragment();
+    let fragment = browser::of_page("data-link").filter(|_| link::is_empty(&fragment)).unwrap_or(fragment);
     match browser::own_page().filter(|name| link::is_empty(&fragment) && topics::find(name).is_some()) {
         Some(slug) => (Link { slug, ..Link::default() }, Vec::new()),
         None => link::parse(&fragment),
@@ -68,6 +69,12 @@ fn screen(mut link: Link, mut bad: Vec<Complaint>, open_page: Rc<Cell<Option<Pag
     let own_text = own::take_text(&mut link);
     // The link of a teacher's own lesson need not name an explainer, because its steps do.
     let has_explainer = topics::find(&link.slug).is_some() || own_text.is_some() && link.slug.is_empty();
+    if let Some(slugs) = site::only_figures()
+        && !(has_explainer && (link.slug.is_empty() || slugs.split(' ').any(|slug| slug == link.slug)))
+    {
+        let text = ["There is no figure “", &link::shorten(&link.slug), "” here. These files have only: ", &slugs, "."];
+        return vec![ui::div("note inside").attr("role", "alert").text(&text.concat())];
+    }
     if !has_explainer {
         if link.slug == course::SLUG {
             return front::course_screen(link, bad);
@@ -124,6 +131,14 @@ fn progress(percent: State<Option<u8>>) -> ui::El {
     )
 }
 
+/// The link that skips the bar at the top. Its own address would leave a lesson or Explore for the article.
+fn skip_to_content(event: web_sys::Event) {
+    if ui::target_of(&event, ".to-content").exists() {
+        event.prevent_default();
+        ui::body().find("main").attr("tabindex", "-1").focus();
+    }
+}
+
 /// Builds the whole page inside `<body>`.
 fn app() {
     let bad_options = frame::begin();
@@ -167,6 +182,6 @@ fn app() {
             }
         },
     );
-    ui::body().child(page);
+    ui::body().child(page).on("click", skip_to_content);
     dropping::accept_files();
 }

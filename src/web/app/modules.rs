@@ -3,7 +3,7 @@
 use super::topic_page;
 use crate::web::dom::frame;
 use crate::web::dom::ui::{El, div};
-use crate::web::loading::topics::Card;
+use crate::web::loading::topics::{Card, figure_needs_extras};
 use crate::web::loading::{LoadingPart, When, load};
 use crate::web::screens::classroom;
 use crate::web::screens::embed::{self, optional::Part};
@@ -11,7 +11,7 @@ use crate::web::state::PageState;
 use explainer::Entry;
 use leptos::task::spawn_local;
 use link::Link;
-use link::frame::{Kind, Show};
+use link::frame::Kind;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 type Build = fn(PageState) -> Vec<El>;
@@ -42,8 +42,7 @@ pub fn screen(page: PageState) -> El {
 /// Requests all modules at once, and waits for them. A screen that fails to load offers its own retry later.
 pub async fn load_all(card: &Card, link: &Link) -> Option<&'static Entry> {
     let parts = if frame::embedded() { Part::needed_by(link) } else { Vec::new() };
-    let names_lesson = link.lesson.is_some() || link.back.is_some();
-    let needs_extras = !frame::embedded() || !parts.is_empty() || names_lesson || frame::shows(Show::CHARTS);
+    let needs_extras = !frame::embedded() || figure_needs_extras(frame::show(), link);
     spawn_local(async { drop(load_screen().await) });
     for &part in &parts {
         spawn_local(async move { drop(part.load().await) });

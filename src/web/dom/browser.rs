@@ -146,7 +146,12 @@ pub fn fragment() -> String {
 
 /// The name of the written page that this file is: `kafka` for `kafka.html`.
 pub fn own_page() -> Option<String> {
-    window()?.document()?.document_element()?.get_attribute("data-page")
+    of_page("data-page")
+}
+
+/// An attribute of the page's root.
+pub fn of_page(attribute: &str) -> Option<String> {
+    window()?.document()?.document_element()?.get_attribute(attribute)
 }
 
 /// Replaces the URL fragment without adding a history entry. Does nothing if the browser refuses.
@@ -236,9 +241,12 @@ pub fn is_fullscreen() -> bool {
 /// Opens another view of this page, such as the handout, in a new tab. `kind` is the query string that selects the
 /// view.
 pub fn open_in_new_tab(kind: &str, fragment: &str) {
-    if let Some(window) = window() {
-        let _ = window.open_with_url_and_target(&format!("{}?{kind}{fragment}", page_address()), "_blank");
-    }
+    open(&format!("{}?{kind}{fragment}", page_address()));
+}
+
+/// Opens an address in a new tab.
+pub fn open(address: &str) {
+    let _ = window().map(|window| window.open_with_url_and_target(address, "_blank"));
 }
 
 /// The shareable URL for `fragment`, without this page's query string.

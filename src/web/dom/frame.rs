@@ -12,9 +12,12 @@ thread_local! {
     static FRAME: RefCell<Frame> = RefCell::new(Frame::default());
 }
 
-/// Reads the display options from the URL's query string.
+/// Reads the display options from the URL's query string. A page that has only figures has options of its own, for an
+/// address that asks for no figure.
 pub fn begin() -> Vec<Complaint> {
-    let (frame, bad) = frame::read(&browser::query());
+    let asked = frame::read(&browser::query());
+    let own = browser::of_page("data-query").filter(|_| asked.0.kind != Kind::Embed);
+    let (frame, bad) = own.map_or(asked, |query| frame::read(&query));
     FRAME.replace(frame);
     apply();
     bad
@@ -41,8 +44,17 @@ pub fn fit() -> bool {
     with(|frame| frame.fit)
 }
 
+pub fn show() -> Show {
+    with(|frame| frame.show)
+}
+
 pub fn shows(what: Show) -> bool {
-    with(|frame| frame.show.any(what))
+    show().any(what)
+}
+
+/// Whether a figure's author has named a part, and does not just get it with the usual ones.
+pub fn asks_for(what: Show) -> bool {
+    with(|frame| frame.kind == Kind::Embed && frame.show != Show::USUAL && frame.show.any(what))
 }
 
 pub fn shows_all() -> bool {

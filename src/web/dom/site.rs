@@ -1,12 +1,39 @@
 //! The site's other pages and pictures. The single file has them all inside.
 
-use super::browser;
 use super::ui::{El, el};
+use super::{browser, frame};
 use crate::markup::address;
 use leptos::task::spawn_local;
 
-fn is_single_file() -> bool {
+pub fn is_single_file() -> bool {
     browser::exists("script#program")
+}
+
+/// The explainers of a page that has only figures: a saved figure, or a copy with `--only`.
+pub fn only_figures() -> Option<String> {
+    browser::of_page("data-figures")
+}
+
+/// Whether others can open this site's addresses.
+pub fn is_public() -> bool {
+    let address = browser::public_address();
+    address.starts_with("http") && !["http://127.0.0.1:", "http://localhost:"].iter().any(|it| address.starts_with(it))
+}
+
+/// The address at which the whole site opens a fragment. `None` for a figure that knows no such site.
+pub fn whole_site(fragment: &str) -> Option<String> {
+    let site = browser::of_page("data-site").unwrap_or_else(browser::public_address);
+    (!site.is_empty()).then(|| site + fragment)
+}
+
+/// Lets a link lead to a fragment. A figure stays as it is, and opens the whole site in a new tab. Without one, the link
+/// is only its words.
+pub fn leading_to(link: El, fragment: &str) -> El {
+    if !frame::embedded() {
+        return link.attr("href", fragment);
+    }
+    let address = whole_site(fragment);
+    link.attr("href", move || address.clone()).attr("target", "_blank").attr("rel", "noopener")
 }
 
 /// What a link needs to lead to one of the site's addresses.
@@ -28,6 +55,10 @@ pub fn with_local_links(root: El) -> El {
     for link in root.find_all("a[href*='.html']:not([href*=':'])") {
         let address = href(&link.read("href"));
         link.attr("href", &address);
+    }
+    if let Some(text) = super::ui::body().find("#licences").node().and_then(|it| it.text_content()) {
+        let address = format!("data:text/plain;charset=utf-8,{}", String::from(js_sys::encode_uri_component(&text)));
+        root.find("a[href='licences.txt']").attr("href", &address).attr("download", "licences.txt");
     }
     root
 }

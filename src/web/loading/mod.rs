@@ -4,9 +4,9 @@
 
 pub mod topics;
 
-use crate::web::dom::browser;
 use crate::web::dom::observers::on_screen;
 use crate::web::dom::ui::{El, button, div, p};
+use crate::web::dom::{browser, hosting};
 use explainer::lesson::glossary::{self, Term};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -18,8 +18,6 @@ use wasm_split_helpers::SplitLoaderError;
 
 pub type LoadingPart<T, E = SplitLoaderError> = Pin<Box<dyn Future<Output = Result<T, E>>>>;
 
-pub const NOT_LOADED: &str = "This part of the page could not be loaded. Check the connection, then try again.";
-
 /// When to load a module of the program.
 #[derive(Clone, Copy)]
 pub enum When {
@@ -28,8 +26,8 @@ pub enum When {
     Seen,
 }
 
-/// Loads a lazy module, then calls `fill` to build the children of the element `place`. If loading fails, shows an
-/// error and offers a retry.
+/// Loads a lazy module, then calls `fill` to build the children of the element `place`. If loading fails, recovers
+/// from a deploy, or else shows an error and offers a retry.
 pub fn load<T: 'static, E: 'static>(
     place: El,
     when: When,
@@ -46,11 +44,16 @@ fn load_boxed<T: 'static, E: 'static>(
     fill: Box<dyn Fn(T) -> Vec<El>>,
 ) -> El {
     let arrivals = RwSignal::new(0u32);
-    let loaded = StoredValue::new_local(None::<Result<T, E>>);
+    let loaded = StoredValue::new_local(None::<Result<T, &str>>);
     let ask = move || {
         let loading = load();
         spawn_local(async move {
-            let module = loading.await;
+            let module = match loading.await {
+                Ok(module) => Ok(module),
+                // A part that the reader has left is no reason for a reload.
+                Err(_) if arrivals.is_disposed() => return,
+                Err(_) => Err(hosting::recover().await),
+            };
             loaded.try_update_value(|loaded| *loaded = Some(module));
             let _ = arrivals.try_update(|arrivals| *arrivals += 1);
         });
@@ -71,8 +74,8 @@ fn load_boxed<T: 'static, E: 'static>(
         move || match loaded.try_update_value(Option::take).flatten() {
             None => Vec::new(),
             Some(Ok(module)) => fill(module),
-            Some(Err(_)) => {
-                vec![div("note inside").child(p(NOT_LOADED)).child(button("Try again", ask.clone()))]
+            Some(Err(why)) => {
+                vec![div("note inside").child(p(why)).child(button("Try again", ask.clone()))]
             }
         },
     )

@@ -7,6 +7,7 @@ use explainer::listing::Shelf;
 use explainer::map::Component;
 use explainer::{Entry, Explainer, Guess};
 use link::Link;
+use link::frame::Show;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// What the page knows of an explainer before the explainer is loaded.
@@ -99,6 +100,17 @@ every_topic!(cards);
 
 pub fn find(slug: &str) -> Option<&'static Card> {
     CARDS.iter().find(|card| card.slug == slug)
+}
+
+/// Whether a figure with these parts shows a link in one of its panels.
+pub fn figure_needs_panels(show: Show, link: &Link) -> bool {
+    link.versus.is_some()
+        || [Show::ACTIONS, Show::SETTINGS, Show::FIGURES, Show::CHECKS].into_iter().any(|it| show.any(it))
+}
+
+/// Whether it needs its explainer's extras and lessons.
+pub fn figure_needs_extras(show: Show, link: &Link) -> bool {
+    figure_needs_panels(show, link) || link.lesson.is_some() || link.back.is_some() || show.any(Show::CHARTS)
 }
 
 pub fn slugs() -> Vec<&'static str> {

@@ -54,7 +54,7 @@ pub fn arrive(page: PageState) {
             page.write(&text);
             page.layout.tab.set(Tab::Text);
         }
-        None => {}
+        None => drop(page.layout.dialog.set(super::reload::take_dialog())),
     }
 }
 

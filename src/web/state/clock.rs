@@ -208,6 +208,8 @@ impl PageState {
         self.clock.playing.set(false);
         self.clock.step_speed.set(None);
         self.changes.time.notify();
+        // The picture's description follows events, and may be older than this moment.
+        self.changes.events.notify();
         self.changes.readouts.notify();
         self.write_address_soon();
     }

@@ -17,6 +17,7 @@ mod opening;
 mod painting;
 mod place;
 pub mod progress;
+pub mod reload;
 mod studies;
 pub mod way_back;
 mod work;
@@ -198,6 +199,7 @@ impl PageState {
                 computed: State::new(None),
             },
         };
+        page.outlast_reload();
         page.check_own_step();
         page.run_changed();
         page.settings_changed();

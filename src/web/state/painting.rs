@@ -2,7 +2,7 @@
 
 use super::worker_painting::WorkerPainting;
 use super::{Host, Inner, PageState, PaneKind};
-use crate::web::dom::{browser, frame};
+use crate::web::dom::{browser, frame, site};
 use crate::web::paint::painter::Painter;
 use crate::web::paint::panes::{self, Look, Pane};
 use draw::scene::{Hit, Scene, Subject};
@@ -220,7 +220,7 @@ impl PageState {
                 None => scene.pick(x, y, tolerance).or_else(|| scene.hit(x, y, tolerance)?.subject),
             };
             let click = |hit: &Hit| match hit.door() {
-                Some(link) => Some(Click::Open(link.into())),
+                Some(link) => site::whole_site("").map(|_| Click::Open(link.into())),
                 None => hit.act.clone().filter(|_| can_act).map(Click::Act),
             };
             if let Some((click, handle)) = exact().find_map(|hit| Some((click(hit)?, hit))) {

@@ -37,13 +37,13 @@ pub fn card(page: PageState, rows: Rows) -> El {
     card.child(frame::shows(Show::TRANSPORT).then(|| timeline(page)))
 }
 
-/// On the site, a picture that has a note needs no caption, unless two runs are compared, or the caption may have
-/// the verdict on what the reader has built, typed or pasted.
+/// A picture that has a note needs no caption, unless a figure's author asks for it, two runs are compared, or the
+/// caption may have the verdict on what the reader has built, typed or pasted.
 fn caption(page: PageState) -> Option<El> {
     let has_verdict = |it: &dyn Player| {
         !it.is_text_backstage() && (!it.bench_label().is_empty() || !it.page_label().is_empty() || it.own_data())
     };
-    let is_needed = frame::embedded() || !page.has_note();
+    let is_needed = frame::asks_for(Show::CAPTION) || !page.has_note();
     let is_shown = move || {
         is_needed
             || page.comparison.on.get()

@@ -2,6 +2,7 @@
 
 use super::field::on_typed;
 use super::{calculator, slider};
+use crate::web::dom::site;
 use crate::web::dom::ui::{El, Row, button, div, el, key, p, value_of};
 use crate::web::loading::topics::current_fragment;
 use crate::web::loading::topics::{CARDS, Card};
@@ -103,8 +104,8 @@ pub fn related(page: PageState) -> Option<El> {
         let related = page.with_events(0, |player| player.related()).unwrap_or_default();
         Vec::from_iter(others.filter_map(with_input).chain(related.into_iter().flat_map(links_to)))
     };
-    let link = |(text, to): (String, String)| Row::new(key(&to), move || el("a").attr("href", &to).text(&text));
-    (!untrack(links).is_empty()).then(|| {
+    let link = |(text, to): (String, String)| Row::new(key(&to), move || site::leading_to(el("a").text(&text), &to));
+    (!untrack(links).is_empty() && site::whole_site("").is_some()).then(|| {
         let links = div("contents").live_rows(move || links().into_iter().map(link).collect());
         el("nav").class("neighbours").label("Related explainers").child(links)
     })

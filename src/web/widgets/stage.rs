@@ -4,7 +4,7 @@ use super::stroke::{SHORTEST_LINE, Stroke};
 use crate::web::dom::observers::on_screen;
 use crate::web::dom::signal::State;
 use crate::web::dom::ui::{El, button, div, effect, p};
-use crate::web::dom::{browser, frame};
+use crate::web::dom::{browser, frame, site};
 use crate::web::loading::topics::current_fragment;
 use crate::web::paint::canvas::{Fit, Picture, place};
 use crate::web::state::{Click, PageState, PaneKind, Pointed};
@@ -170,7 +170,7 @@ fn open_door(link: &str) {
     let fragment = current_fragment(link::parse(link).0);
     match frame::kind() {
         Kind::Page => browser::go_to(&fragment),
-        _ => browser::open_in_new_tab("", &fragment),
+        _ => site::whole_site(&fragment).iter().for_each(|address| browser::open(address)),
     }
 }
 

@@ -74,15 +74,14 @@ fn card(page: PageState) -> El {
 /// A step's controls. A step without any has the caption there, unless the picture's note says what happens.
 fn under_picture(page: PageState, step: &'static Step) -> Option<El> {
     if step.controls.is_empty() || page.lesson.altered.get_untracked() {
-        let is_needed = frame::embedded() || step.picture == Picture::Diagram || !page.has_note();
+        let is_needed = frame::asks_for(Show::CAPTION) || step.picture == Picture::Diagram || !page.has_note();
         return (frame::shows(Show::CAPTION) && is_needed).then(|| panels::caption(page));
     }
     let bar = words::about_run(page, &[], &|words| {
         markup::div("figure-bar").children(words.run.map(|run| markup::controls::controls(step, run)))
     });
     controls::bind(&bar, page, step);
-    // The author of a figure has asked for its caption.
-    let caption = (frame::embedded() && frame::shows(Show::CAPTION)).then(|| panels::caption(page));
+    let caption = frame::asks_for(Show::CAPTION).then(|| panels::caption(page));
     Some(div("contents").child(bar).child(caption))
 }
 

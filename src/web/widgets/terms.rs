@@ -1,6 +1,6 @@
 //! The definition that opens when the reader taps a term.
 
-use crate::markup::{Words, tag};
+use crate::markup::{Words, address, tag};
 use crate::web::dom::signal::State;
 use crate::web::dom::ui::{El, built, el, keep, key_of, target_of};
 use crate::web::dom::{browser, frame, site};
@@ -59,12 +59,12 @@ fn definition(name: &str) -> Vec<El> {
         return vec![el("span").text("The glossary does not have this term.")];
     };
     let (title, step) = &term.taught;
-    let taught = el("a").attr("href", &site::article_href(step)).text(&[title, " ›"].concat());
-    vec![
-        el("b").text(&term.title),
-        built(tag("span").child(Words::default().line(&term.definition))),
-        if frame::embedded() { taught.attr("target", "_blank") } else { taught },
-    ]
+    let taught = el("a").text(&[title, " ›"].concat());
+    let taught = match frame::embedded() {
+        true => site::leading_to(taught, &address::as_fragment(&address::in_article(step))),
+        false => taught.attr("href", &site::article_href(step)),
+    };
+    vec![el("b").text(&term.title), built(tag("span").child(Words::default().line(&term.definition))), taught]
 }
 
 /// Puts the card into the right margin if there is one, and otherwise below or above its word.

@@ -1,10 +1,11 @@
 //! The menus and the search of the bar above a topic's screens.
 
 use super::search;
+use crate::markup::address;
 use crate::markup::top_bar::Topic;
-use crate::web::dom::browser;
 use crate::web::dom::signal::State;
-use crate::web::dom::ui::{El, body, keep, key_of, target_of};
+use crate::web::dom::ui::{El, body, el, keep, key_of, target_of};
+use crate::web::dom::{browser, site};
 use crate::web::loading::topics::{CARDS, Card};
 use gloo_events::EventListener;
 
@@ -18,7 +19,8 @@ pub fn all_topics() -> Vec<Topic> {
 
 /// Binds a bar of `markup::top_bar`, and puts `more` into its last menu.
 pub fn bind(bar: &El, more: Vec<El>) {
-    bar.find(".more-menu .menu-list").child(more);
+    let offline = el("a").attr("href", &address::on_front_page(address::OFFLINE)).text("Keep offline");
+    bar.find(".more-menu .menu-list").child(more).child((!site::is_single_file()).then_some(offline));
     let is_searching = State::new(false);
     bar.find(".search-menu").on("toggle", move |event| {
         is_searching.set(target_of(&event, "[open]").exists());

@@ -3,7 +3,7 @@
 use super::terms;
 use crate::markup::{self, Html, Words, tag};
 use crate::web::dom::ui::{El, built};
-use crate::web::dom::{browser, frame};
+use crate::web::dom::{frame, site};
 use crate::web::state::PageState;
 use explainer::Readout;
 use explainer::lesson::Condition;
@@ -44,9 +44,7 @@ pub fn bind(root: &El, page: PageState) {
             page.with_untracked(0, |player| condition.is_met(player))?.then(|| "step".into())
         });
     }
-    // A figure stays as it is, and opens a run in a new tab.
     for link in root.find_all("a[href^='#']").into_iter().filter(|_| frame::embedded()) {
-        let address = browser::page_address() + &link.read("href");
-        link.attr("href", &address).attr("target", "_blank").attr("rel", "noopener");
+        site::leading_to(link.clone(), &link.read("href"));
     }
 }

@@ -18,6 +18,7 @@ mod server;
 mod setup;
 mod soak;
 mod tests;
+mod version;
 mod ways;
 
 use std::panic::{self, AssertUnwindSafe};

@@ -38,6 +38,8 @@ struct Logs {
     warnings: Vec<String>,
     requests: Vec<String>,
     not_found: Vec<String>,
+    /// The paths that the server has answered.
+    served: Vec<String>,
 }
 
 impl<'a> Page<'a> {
@@ -79,6 +81,12 @@ impl<'a> Page<'a> {
     pub fn serve(&mut self, dist: &Path, prefix: &str, port: u16) -> Result<()> {
         self.server = server::serve(dist, prefix, port, &self.shared)?;
         Ok(())
+    }
+
+    /// From now on, the browser may keep every file for ten minutes.
+    pub fn cache_as_github_pages(&mut self) -> Result<()> {
+        self.shared.cache_as_github_pages();
+        self.mount("/")
     }
 
     /// The topics whose files the browser has asked for.
@@ -543,6 +551,11 @@ impl<'a> Page<'a> {
         self.collect().map(|()| self.logs.borrow().not_found.clone())
     }
 
+    /// The paths that were requested from the server since the last call, by pages and by the service worker.
+    pub fn take_requested(&self) -> Result<Vec<String>> {
+        self.collect().map(|()| std::mem::take(&mut self.logs.borrow_mut().served))
+    }
+
     /// Checks that there were no errors, no missing files and no requests to other servers. Most tests end with this.
     pub fn assert_clean(&self) -> Result<()> {
         equal("console errors", self.errors()?, vec![])?;
@@ -556,8 +569,10 @@ impl<'a> Page<'a> {
             _ => self.collect_reports()?,
         }
         let mut logs = self.logs.borrow_mut();
-        let missing = self.server.take_served().into_iter().filter(|served| served.status == 404);
-        logs.not_found.extend(missing.map(|served| served.path));
+        for served in self.server.take_served() {
+            logs.not_found.extend((served.status == 404).then(|| served.path.clone()));
+            logs.served.push(served.path);
+        }
         Ok(())
     }
 

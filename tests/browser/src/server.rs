@@ -26,6 +26,8 @@ pub struct Shared {
     reports: Arc<Mutex<Vec<Report>>>,
     /// Whether the real service worker is served. Otherwise a stand-in keeps tests from storing the whole app.
     works_offline: Arc<AtomicBool>,
+    /// Whether browsers may keep files for ten minutes, without asking again.
+    is_github_pages: Arc<AtomicBool>,
     /// The topics whose files were asked for.
     topics: Arc<Mutex<Topics>>,
 }
@@ -55,6 +57,10 @@ impl Shared {
 
     pub fn serve_service_worker(&self) {
         self.works_offline.store(true, Ordering::Relaxed);
+    }
+
+    pub fn cache_as_github_pages(&self) {
+        self.is_github_pages.store(true, Ordering::Relaxed);
     }
 
     pub fn set_policy_origin(&self, origin: &str) {
@@ -108,6 +114,9 @@ pub fn serve(dist: &Path, prefix: &str, port: u16, shared: &Shared) -> Result<Se
     let start = || {
         let mut site = Site::new(dist).mounted_at(prefix);
         site.intercept = Some(shared.intercept(dist));
+        if shared.is_github_pages.load(Ordering::Relaxed) {
+            site.cache_control = "max-age=600";
+        }
         Server::start(site, port)
     };
     // If an earlier server has only just released the port, one of its connections may still use it. So the new server

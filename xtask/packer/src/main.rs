@@ -17,10 +17,11 @@ fn main() -> io::Result<()> {
     io::stdin().read_to_end(&mut input)?;
     let output = match std::env::args().nth(1).as_deref() {
         Some("brotli") => brotli(&input)?,
+        Some("gzip-sizes") => gzip_sizes(&files(&input)?)?,
         Some("lzma") => lzma(&input)?,
         Some("tgz") => tgz(&files(&input)?)?,
         Some("zip") => zip(&files(&input)?)?,
-        _ => return Err(io::Error::other("usage: packer brotli|lzma|tgz|zip")),
+        _ => return Err(io::Error::other("usage: packer brotli|gzip-sizes|lzma|tgz|zip")),
     };
     io::stdout().write_all(&output)
 }
@@ -32,7 +33,18 @@ fn brotli(mut bytes: &[u8]) -> io::Result<Vec<u8>> {
     Ok(output)
 }
 
-/// Without a header: `xtask/src/single.js` knows the options.
+/// A line for each file, with its size at the level that hosts use.
+fn gzip_sizes(files: &[File]) -> io::Result<Vec<u8>> {
+    let mut lines = Vec::new();
+    for (_, bytes) in files {
+        let mut writer = GzEncoder::new(Vec::new(), Compression::default());
+        writer.write_all(bytes)?;
+        writeln!(lines, "{}", writer.finish()?.len())?;
+    }
+    Ok(lines)
+}
+
+/// Without a header: `xtask/src/single/lzma.js` knows the options.
 fn lzma(bytes: &[u8]) -> io::Result<Vec<u8>> {
     let mut options = LzmaOptions::with_preset(9);
     (options.lc, options.lp, options.pb, options.nice_len) = (3, 0, 0, 273);

@@ -40,6 +40,14 @@ impl Program {
         chunks.into_iter().flat_map(|chunk| &self.chunks[chunk].functions).copied().collect()
     }
 
+    /// The name and the bytes of each function that every figure loads.
+    pub fn shared_functions(&self, modules: &ModuleChunks) -> Vec<(&str, usize)> {
+        let files = self.in_modules(modules).into_iter().filter(|file| [APP, FIGURE].contains(&&*file.name));
+        // A call takes about three bytes.
+        let size = |id| self.function(id).code.len() + 3 * self.function(id).calls.len();
+        files.flat_map(|file| file.functions).map(|id| (self.name(id), size(id))).collect()
+    }
+
     /// Plans one WebAssembly file that has all functions and constants of the app.
     pub fn plan_single_file(&self) -> Vec<File> {
         let constants: BTreeSet<String> = self.chunks.keys().cloned().collect();

@@ -36,9 +36,8 @@ pub struct Serve {
     /// Serve the small files that `cargo xtask build` makes. They take much longer to build
     #[clap(long)]
     release: bool,
-    /// The site's future address, for links that need full addresses
-    #[clap(long, value_parser = site::address, default_value = "")]
-    url: String,
+    #[clap(flatten)]
+    addresses: site::Addresses,
 }
 
 impl Serve {
@@ -54,7 +53,7 @@ impl Serve {
         if self.open {
             open_in_browser(&url);
         }
-        let options = Options { url: self.url.clone(), works_offline: false, ..Options::new(profile) };
+        let options = Options { addresses: self.addresses.clone(), works_offline: false, ..Options::new(profile) };
         let builder = Builder { options, out, status };
         // The file times are read before the build, so that a file saved during the build triggers the next one.
         let seen = watch::snapshot();

@@ -24,6 +24,8 @@ pub struct Served {
 /// should answer. The function may block, as long polling does, because each request has its own thread.
 pub type Intercept = Box<dyn Fn(&str) -> Option<(&'static str, String)> + Send + Sync>;
 
+const NO_STORE: &str = "no-store";
+
 pub struct Site {
     pub root: PathBuf,
     /// The path at which the folder is served: "/" or "/some/path/". Requests for other paths get the status 404.
@@ -34,11 +36,20 @@ pub struct Site {
     /// Whether answers have the header `Access-Control-Allow-Origin`. A sandboxed frame has no origin, so it needs the
     /// header even for its own files.
     pub allows_any_origin: bool,
+    /// The header `Cache-Control` of files. By default, browsers keep nothing, as development and most tests need it.
+    pub cache_control: &'static str,
 }
 
 impl Site {
     pub fn new(root: impl Into<PathBuf>) -> Self {
-        Site { root: root.into(), prefix: "/".into(), intercept: None, head_tail: "", allows_any_origin: true }
+        Site {
+            root: root.into(),
+            prefix: "/".into(),
+            intercept: None,
+            head_tail: "",
+            allows_any_origin: true,
+            cache_control: NO_STORE,
+        }
     }
 
     pub fn mounted_at(mut self, prefix: &str) -> Self {
@@ -141,10 +152,10 @@ impl Answer {
         };
         let location = self.location.as_ref().map_or(String::new(), |location| format!("Location: {location}\r\n"));
         let origins = if site.allows_any_origin { "Access-Control-Allow-Origin: *\r\n" } else { "" };
-        // `no-store` keeps the browser from using cached pages in development and tests.
+        let cache_control = if self.status == 200 { site.cache_control } else { NO_STORE };
         format!(
             "HTTP/1.1 {} {reason}\r\nContent-Type: {}\r\nContent-Length: {}\r\n{location}\
-             Cache-Control: no-store\r\n{origins}Connection: close\r\n\r\n",
+             Cache-Control: {cache_control}\r\n{origins}Connection: close\r\n\r\n",
             self.status,
             self.content_type,
             self.body.len()

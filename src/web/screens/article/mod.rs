@@ -12,7 +12,7 @@ use crate::web::dom::{browser, frame};
 use crate::web::loading::topics::Card;
 use crate::web::loading::{LoadingPart, Missing, When, load};
 use crate::web::state::progress::{note_step, read_progress};
-use crate::web::state::{Dialog, Place};
+use crate::web::state::{Dialog, Place, reload};
 use crate::web::tools::dialogs::dialogs;
 use crate::web::widgets::{courses, terms, top_bar};
 use explainer::lesson::by_depth;
@@ -118,7 +118,7 @@ fn bind_contents(root: &El, entry: &'static Entry, noted: State<Option<Place>>) 
 
 /// The dialog behind Share and Embed. It has a run of its own, because the figure may be far out of sight by then.
 fn sharing(root: &El, article: Article) -> El {
-    let presses = State::new(0_u64);
+    let presses = State::new(u64::from(reload::take_dialog() == Some(Dialog::Share)));
     let share = move || {
         presses.set(presses.get_untracked() + 1);
     };

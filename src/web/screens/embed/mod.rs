@@ -3,10 +3,10 @@
 
 pub mod optional;
 
-use crate::web::dom::browser;
 use crate::web::dom::browser::{field, object};
 use crate::web::dom::frame::{self, shows};
 use crate::web::dom::ui::{El, div, effect, el, keep, key};
+use crate::web::dom::{browser, hosting, site};
 use crate::web::loading::topics;
 use crate::web::widgets::calculator;
 use crate::web::widgets::card::{Rows, card};
@@ -85,8 +85,9 @@ fn title(page: PageState) -> El {
     let link = el("a").attr("target", "_blank").attr("rel", "noopener").text("Open in Moving Parts ↗");
     let link = link.attr("href", move || {
         watch_run(page);
-        Some(browser::address(&link::write(&page.link())))
+        site::whole_site(&link::write(&page.link()))
     });
+    let link = if site::whole_site("").is_some() { link } else { el("span").text("Moving Parts") };
     div("credit").child(el("span").text(name)).child(link)
 }
 
@@ -165,9 +166,11 @@ fn exchange_messages(page: PageState, host: Window) {
         let inbox = Rc::new(Inbox { queue, host: host.clone(), held_back: RefCell::default() });
         keep(EventListener::new(&window, "message", move |event| {
             let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
-            // Accepts messages only from the host window, not from sibling frames.
+            // Sibling frames are not heard. A saved figure's own script may speak for its host.
             let source = event.source().map(JsValue::from);
-            if source.as_ref() == Some(JsValue::from(&sender).as_ref()) {
+            if source
+                .is_some_and(|source| source == JsValue::from(&sender) || source == JsValue::from(js_sys::global()))
+            {
                 inbox.receive(event.data());
             }
         }));
@@ -241,7 +244,7 @@ impl Inbox {
             if let Some(card) = topics::find(page.slug())
                 && card.load_with_lessons().await.is_none()
             {
-                page.say("The lesson", "it could not be loaded. Check the connection, then try again");
+                page.say("The lesson", hosting::recover().await);
             }
             for message in inbox.held_back.take() {
                 handle_message(&inbox.queue, &inbox.host, &message);

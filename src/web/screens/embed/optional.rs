@@ -2,7 +2,7 @@
 
 use crate::web::dom::frame;
 use crate::web::dom::ui::{El, div};
-use crate::web::loading::{LoadingPart, When, load};
+use crate::web::loading::{LoadingPart, When, load, topics};
 use crate::web::state::PageState;
 use crate::web::widgets::{actions, panels, settings, step};
 use link::Link;
@@ -27,8 +27,7 @@ type Build = fn(PageState, Part) -> Vec<El>;
 impl Part {
     /// One part of each module that the first view of a link needs.
     pub fn needed_by(link: &Link) -> Vec<Part> {
-        let panels = [Show::ACTIONS, Show::SETTINGS, Show::FIGURES, Show::CHECKS];
-        let panels = (link.versus.is_some() || panels.into_iter().any(frame::shows)).then_some(Part::Settings);
+        let panels = topics::figure_needs_panels(frame::show(), link).then_some(Part::Settings);
         let lesson = (link.lesson.is_some() && frame::shows(Show::LESSON)).then_some(Part::Lesson);
         panels.into_iter().chain(lesson).collect()
     }

@@ -3,6 +3,7 @@
 use super::progress;
 use crate::front::courses::Courses;
 use crate::front::paths;
+use crate::learning::LessonRef;
 use crate::learning::course::{self, Course, Item, NAME_KEY, Section, TEXT_KEY, duration};
 use crate::markup::tag;
 use crate::web::widgets::courses::{bind_lesson, load, thumbnail};
@@ -95,7 +96,7 @@ fn overview(all: &Courses, unknown_name: Option<&str>) -> Vec<El> {
     let missing = unknown_name.map(|name| p(&format!("There is no course “{}”. These are ours.", link::shorten(name))));
     let head =
         heading("Courses and your progress").child(missing.map(|line| line.class("claim").attr("role", "alert")));
-    vec![head, progress::missed(), el("h2").text("Courses"), paths(all), progress::keeping()]
+    vec![head, progress::missed(), el("h2").text("Courses"), paths(all), el("keep-offline"), progress::keeping()]
 }
 
 fn mistake(line: usize, why: &str, text: &str) -> Vec<El> {
@@ -149,5 +150,16 @@ fn course_page(course: &Course, text: &str, fragment: String, is_own: bool) -> V
     let more = div("row course-more")
         .child(button("Download as Markdown", move || save_markdown(&title, &text)))
         .child(el("a").attr("href", "#/courses").text("All courses, and your progress"));
-    [head, start, progress::reminder()].into_iter().chain(course.sections.iter().map(section)).chain([more]).collect()
+    let offline = el("keep-offline").attr("topics", &topics_of(course).join(" "));
+    let top = [head, start, offline, progress::reminder()];
+    top.into_iter().chain(course.sections.iter().map(section)).chain([more]).collect()
+}
+
+/// The explainers that a course needs. For a teacher's own lesson, these are all that its text names.
+fn topics_of(course: &Course) -> Vec<&'static str> {
+    let needs = |item: &Item, slug: &str| match &item.lesson {
+        LessonRef::Ours { topic, .. } => topic == slug,
+        LessonRef::Own(text) => text.contains(slug),
+    };
+    Vec::from_iter(loading::topics::slugs().into_iter().filter(|slug| course.items().any(|item| needs(item, slug))))
 }

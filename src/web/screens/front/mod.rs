@@ -9,7 +9,7 @@ mod progress;
 
 use crate::front::figures::HEADLINES;
 use crate::markup::address::FRONT;
-use crate::markup::top_bar::logo;
+use crate::markup::top_bar::{logo, skip_link};
 use crate::web::dom::ui::{El, built, div, el};
 use crate::web::dom::written::{self, Written};
 use crate::web::dom::{browser, frame};
@@ -58,12 +58,13 @@ pub fn course_screen(link: Link, bad: Vec<Complaint>) -> Vec<El> {
 }
 
 fn course_page(link: &Link, bad: Vec<Complaint>) -> Vec<El> {
-    vec![el("header").child(built(logo()).attr("href", "#/")).child(search::field()), notes(bad), courses::page(link)]
+    let header = el("header").child([built(skip_link(FRONT)), built(logo()).attr("href", "#/"), search::field()]);
+    vec![header, notes(bad), courses::page(link)]
 }
 
 fn show(name: &str, page: Written, bad: Vec<Complaint>) -> Vec<El> {
     let root = page.show();
-    browser::set_title(&root.find("h1").node().and_then(|heading| heading.text_content()).unwrap_or_default());
+    browser::set_title(&root.read("data-title"));
     search::bind(root.find(".search"));
     top_bar::close_when_done(root.find(".menu"));
     if name != FRONT {

@@ -11,10 +11,11 @@ mod step_form;
 use crate::learning::title_of;
 use crate::learning::writing::Writing;
 use crate::web::dom::browser;
+use crate::web::dom::hosting;
 use crate::web::dom::notice;
 use crate::web::dom::ui::{El, button, div, effect, el, key, p, value_of};
 use crate::web::loading::topics;
-use crate::web::loading::{NOT_LOADED, When, load};
+use crate::web::loading::{When, load};
 use crate::web::state::arrival;
 use crate::web::state::arrival::Arrival;
 use crate::web::state::{PageState, Tab};
@@ -337,7 +338,7 @@ pub fn request(task: Task) {
     spawn_local(async move {
         match authoring_module().await {
             Ok(module) => (module.run)(task),
-            Err(_) => notice::announce(NOT_LOADED),
+            Err(_) => notice::announce(hosting::recover().await),
         }
     });
 }

@@ -7,9 +7,10 @@ mod source;
 
 pub use source::Source;
 
+use crate::web::dom::hosting;
 use crate::web::dom::notice::announce;
 use crate::web::dom::ui::El;
-use crate::web::loading::{NOT_LOADED, When, load};
+use crate::web::loading::{When, load};
 use crate::web::state::PageState;
 use leptos::task::spawn_local;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
@@ -33,7 +34,7 @@ pub fn offer_data(source: Option<Source>) {
     spawn_local(async move {
         match data_module().await {
             Ok(module) => (module.open_door)(source),
-            Err(_) => announce(NOT_LOADED),
+            Err(_) => announce(hosting::recover().await),
         }
     });
 }

@@ -1,5 +1,6 @@
 //! The dialogs: lessons, sharing, the reader's own data, and keyboard shortcuts.
 
+mod figure_file;
 pub mod share;
 
 use crate::export::destinations;
@@ -129,10 +130,9 @@ fn share(page: PageState) -> Vec<El> {
         let way_out = if own.is_some() { "Send the lesson’s file there" } else { "Send it there in a text file" };
         body.push(p(&format!("{warning} {way_out} instead.")).class("warning"));
     }
-    let site = browser::public_address();
-    if !site.starts_with("http") {
+    if !browser::public_address().starts_with("http") {
         body.push(p("This page is a file, so the link works only for people who have the same file.").class("soft"));
-    } else if ["http://127.0.0.1:", "http://localhost:"].iter().any(|local| site.starts_with(local)) {
+    } else if !site::is_public() {
         body.push(p("This site runs on your computer, so its links and figures work only for you.").class("soft"));
     }
     if let Some(what) = left_out {

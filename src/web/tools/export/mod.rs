@@ -7,9 +7,10 @@ mod range;
 
 use crate::export::figures::{self, Runs};
 use crate::export::{self, LEAST, MOST, PictureOptions};
+use crate::web::dom::hosting;
 use crate::web::dom::ui::{El, button, div, el, key, p, select, value_of};
 use crate::web::dom::{browser, frame};
-use crate::web::loading::{NOT_LOADED, When, load};
+use crate::web::loading::{When, load};
 use crate::web::state::PageState;
 use crate::web::widgets::qr;
 use draw::svg;
@@ -587,7 +588,7 @@ struct ExportModule {
 pub async fn save_moment(page: PageState, name: String) -> String {
     match export_module().await {
         Ok(module) => (module.save_moment)(page, name).await,
-        Err(_) => NOT_LOADED.into(),
+        Err(_) => hosting::recover().await.into(),
     }
 }
 

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, ensure};
+use moving_parts::export::destinations::{DESTINATIONS, Form};
 use serde_json::{Value, json};
 use static_server::{Server, Site};
 
@@ -27,6 +28,8 @@ crate::tests::tests![
     steps_are_chosen_in_share,
     only_the_chosen_controls_are_shown,
     an_invalid_query_is_named,
+    a_paused_figure_describes_its_moment,
+    the_code_for_a_slide_fits_below_a_heading,
 ];
 
 /// A host page that embeds figures. It is served from a different port, so the figures are cross-origin.
@@ -397,7 +400,7 @@ fn a_slide_deck_keeps_its_keys(page: &mut Page) -> Result<()> {
 }
 
 fn a_figure_has_the_theme_of_the_page_around_it(page: &mut Page) -> Result<()> {
-    let body = "<style>.night { background: #15171c; color: #eee }</style>
+    let body = "<style>.night, [data-md-color-scheme=slate] { background: #15171c; color: #eee }</style>
         <script>document.body.className = 'night'</script>
         <moving-parts id=a explainer=hash-ring lesson=join-leave loading=eager></moving-parts>";
     let host = Host::open(page, &html(SCRIPT, body))?;
@@ -409,6 +412,13 @@ fn a_figure_has_the_theme_of_the_page_around_it(page: &mut Page) -> Result<()> {
     };
     themed(page, "dark")?;
     page.run("document.body.className = ''", &[])?;
+    themed(page, "light")?;
+    // MkDocs Material
+    page.run("document.body.dataset.mdColorScheme = 'slate'", &[])?;
+    themed(page, "dark")?;
+    // Another style sheet, while the figure is on a hidden slide
+    page.run("document.body.hidden = true; document.body.offsetHeight; document.styleSheets[0].disabled = true", &[])?;
+    page.run("document.body.hidden = false", &[])?;
     themed(page, "light")?;
     assert_only(page, &host)
 }
@@ -430,7 +440,7 @@ fn the_code_from_share_works(page: &mut Page) -> Result<()> {
     page.wait_for(".embed-panel")?;
     let link = page.eval("document.querySelector('.copy input').value")?;
     page.click(".embed-panel summary")?;
-    page.wait_text(".weight", " KB. Other figures on the same page reuse ")?;
+    page.wait_text(".weight", " KB with gzip")?;
     let code = |page: &Page, destination: &str| -> Result<String> {
         super::export::choose(page, "Where does it go?", destination)?;
         let code = page.eval("document.querySelector('.embed-panel textarea').value")?;
@@ -438,7 +448,8 @@ fn the_code_from_share_works(page: &mut Page) -> Result<()> {
     };
     let (element, frame, markdown) = (code(page, "WordPress")?, code(page, "Canvas")?, code(page, "dev.to")?);
     ensure!(!frame.contains("<script") && !markdown.contains('<'), "{frame} {markdown}");
-    for destination in moving_parts::export::destinations::DESTINATIONS {
+    // A saved file has the run inside.
+    for destination in DESTINATIONS.iter().filter(|it| it.form != Form::File) {
         let code = code(page, destination.name)?;
         ensure!(code.contains("0.012s:read"), "the code for {} loses the run: {code}", destination.name);
     }
@@ -490,7 +501,9 @@ fn only_the_chosen_controls_are_shown(page: &mut Page) -> Result<()> {
             .map(|css| page.count(css))
             .collect()
     };
-    equal("usual", has(page, "")?, vec![1, 1, 1, 1, 0, 1, 0])?;
+    equal("usual", has(page, "")?, vec![0, 1, 1, 1, 0, 1, 0])?;
+    // The ring says in a note what happens, so only an author who asks gets a caption as well.
+    equal("a caption", has(page, "&controls=caption")?, vec![1, 0, 0, 0, 0, 0, 0])?;
     equal("none", has(page, "&controls=none")?, vec![0, 0, 0, 0, 0, 0, 0])?;
     equal("some", has(page, "&controls=scrub,actions")?, vec![0, 1, 0, 1, 1, 0, 0])?;
     page.assert_clean()
@@ -503,4 +516,62 @@ fn an_invalid_query_is_named(page: &mut Page) -> Result<()> {
     }
     page.wait_text(".stage-card canvas.live, body", "")?;
     page.assert_clean()
+}
+
+fn a_paused_figure_describes_its_moment(page: &mut Page) -> Result<()> {
+    let description = "document.querySelector('.stage .live').getAttribute('aria-label')";
+    page.open("?embed&autoplay#/kafka?seed=1")?;
+    page.wait_until("parseFloat(document.querySelector('.transport .t')?.textContent) > 1")?;
+    page.click(".transport .play")?;
+    page.wait_until(&format!(
+        "{description}.includes(`lag at ${{document.querySelector('.transport .t').textContent}}`)"
+    ))
+}
+
+/// Opens Share, and returns its code for a figure of this size.
+pub fn code_from_share(page: &Page, size: &str) -> Result<String> {
+    page.press("header", "Share")?;
+    page.click(".embed-panel summary")?;
+    super::export::choose(page, "Size of the figure", size)?;
+    Ok(serde_json::from_value(page.eval("document.querySelector('.embed-panel textarea').value")?)?)
+}
+
+/// Fails if a figure hides a part of itself, or has to be scrolled.
+pub fn assert_whole(page: &Page, figure: &str) -> Result<()> {
+    const CUT_OFF: &str = "[document.documentElement, ...document.querySelectorAll('body, body *')].filter((it) => {
+            const clips = it === document.documentElement || getComputedStyle(it).overflow !== 'visible';
+            return clips && it.querySelector('canvas, button') && it.clientHeight > 1
+                && (it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1);
+        }).map((it) => `${it.className || it.tagName}: ${it.scrollWidth} × ${it.scrollHeight} in ${it.clientWidth} × ${it.clientHeight}`)";
+    page.scroll_to(figure)?;
+    state(page, figure)?;
+    page.frame(Some(figure))?;
+    page.wait_for(".stage canvas[width]")?;
+    page.settle()?;
+    let whole = page.wait_until(&format!("{CUT_OFF}.length === 0"));
+    let cut_off = page.eval(CUT_OFF)?;
+    page.frame(None)?;
+    whole.with_context(|| format!("cut off: {cut_off}"))
+}
+
+fn the_code_for_a_slide_fits_below_a_heading(page: &mut Page) -> Result<()> {
+    let reveal = npm::folder()?.join("reveal.js/dist");
+    for fragment in ["#/kafka", "#/capacity", "#/quorum?lesson=majority.2"] {
+        page.open(fragment)?;
+        let figure = code_from_share(page, "on a slide of reveal.js")?;
+        let deck = format!(
+            "<div class=reveal><div class=slides><section><h2>A heading</h2>{figure}</section></div></div>
+             <script src=reveal.js></script><script>Reveal.initialize()</script>"
+        );
+        let host =
+            Host::new(page, &html("<link rel=stylesheet href=reveal.css><link rel=stylesheet href=theme.css>", &deck))?;
+        for file in ["reveal.js", "reveal.css"] {
+            fs::copy(reveal.join(file), host.folder.join(file))?;
+        }
+        fs::copy(reveal.join("theme/serif.css"), host.folder.join("theme.css"))?;
+        page.goto(&host.server.url())?;
+        assert_whole(page, "moving-parts").context(fragment)?;
+        page.wait_until("document.querySelector('section').offsetHeight <= Reveal.getConfig().height")?;
+    }
+    Ok(())
 }

@@ -21,7 +21,7 @@ crate::tests::tests![
 ];
 
 /// A script that keeps every file that the page offers for saving: its name, its type and its bytes.
-const KEEP: &str = "
+pub const KEEP: &str = "
     window.kept = [];
     const blobs = new Map(), was = URL.createObjectURL;
     URL.createObjectURL = blob => { const url = was.call(URL, blob); blobs.set(url, blob); return url; };
@@ -67,7 +67,7 @@ fn tick(page: &Page, label: &str) -> Result<()> {
 }
 
 /// Waits for the saved file with index `n`, and returns its name, type and bytes.
-fn kept(page: &Page, n: usize) -> Result<(String, String, Vec<u8>)> {
+pub fn kept(page: &Page, n: usize) -> Result<(String, String, Vec<u8>)> {
     page.wait_until(&format!("window.kept.length > {n}"))?;
     let (name, kind, text): (String, String, String) =
         serde_json::from_value(page.eval(&format!("window.kept[{n}]"))?)?;

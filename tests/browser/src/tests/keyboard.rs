@@ -16,6 +16,7 @@ use crate::page::{Page, equal};
 
 // Where Tab stops depends on the browser and its settings, so these tests run in one browser only.
 crate::tests::tests![
+    the_first_link_skips_the_bar,
     a_lesson_from_start_to_end on [Chromium],
     every_action on [Chromium],
     every_drag_has_an_alternative on [Chromium],
@@ -524,5 +525,20 @@ fn other_forms_of_the_page_by_keyboard(page: &mut Page) -> Result<()> {
         }
     }
     ensure!(wrong.is_empty(), "{}", wrong.join("\n"));
+    page.assert_clean()
+}
+
+fn the_first_link_skips_the_bar(page: &mut Page) -> Result<()> {
+    for (address, shown) in [("", ".home[data-alive]"), ("quorum.html", ".frame canvas"), ("#/quorum?w=1", ".tabs")] {
+        page.open(address)?;
+        page.wait_for(shown)?;
+        page.key("Tab")?;
+        page.wait_text(":focus", "Skip to the content")?;
+        ensure!(page.rect(":focus")?[2] > 100.0, "{address}: the link stays hidden");
+        page.key("Enter")?;
+        page.key("Tab")?;
+        page.wait_for("main :focus")?;
+        page.wait_for(shown)?;
+    }
     page.assert_clean()
 }

@@ -5,6 +5,7 @@ mod cache;
 mod calculator;
 mod class;
 mod courses;
+mod deploys;
 mod designs;
 mod embed;
 mod errors;
@@ -28,6 +29,7 @@ mod places;
 mod played;
 mod quorum;
 mod ring;
+mod saved;
 mod smoke;
 mod storage;
 mod store;
@@ -101,6 +103,8 @@ pub fn all() -> impl Iterator<Item = Test> {
         places::tests,
         keyboard::tests,
         offline::tests,
+        deploys::tests,
+        saved::tests,
         played::tests,
         told::tests,
         article::tests,

@@ -1,27 +1,65 @@
 //! The app without a network: a second visit, a new version, the single file. Also the separate page of each explainer.
 
-use std::fs;
-use std::path::{Path, PathBuf};
-
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use moving_parts::explainers::REGISTRY;
 use serde_json::json;
 
 use super::sample_explainers;
 use crate::page::{Page, equal};
+use crate::version::{BUILD, deploy};
 
 crate::tests::tests![
-    the_second_visit_needs_no_network,
-    a_new_version_is_offered_and_installed,
+    a_first_visit_stores_what_was_opened,
+    with_save_data_nothing_else_is_loaded,
+    everything_can_be_kept_and_removed,
+    a_course_can_be_kept,
+    a_site_that_an_earlier_release_stored_stays_whole,
+    a_new_version_is_offered_and_loads_only_what_changed,
     an_embedded_figure_installs_no_service_worker,
     every_explainer_has_a_page_of_its_own,
     the_single_file_has_everything,
 ];
 
-/// Waits until the service worker has cached the whole app.
-fn wait_until_cached(page: &Page) -> Result<()> {
-    let ready = "navigator.serviceWorker.ready.then((it) => !!it.active)";
-    equal("a worker", page.eval(ready)?, json!(true))
+/// Waits until the service worker has all that was opened or asked for.
+pub fn wait_until_stored(page: &Page) -> Result<()> {
+    page.wait_until("navigator.serviceWorker.controller")?;
+    page.wait_until(
+        "caches.match(location.origin + location.pathname.replace(/[^/]*$/, 'file/boot.js')).then(Boolean)",
+    )?;
+    let answer = "new Promise((done) => { const { port1, port2 } = new MessageChannel();
+        port1.onmessage = ({ data }) => done(data.error ?? 'stored');
+        navigator.serviceWorker.controller.postMessage({ call: 'keep', wishes: [] }, [port2]); })";
+    equal("the worker's answer", page.eval(answer)?, json!("stored"))
+}
+
+/// Moves the server to another port, and returns the address at which nothing answers any more.
+fn disconnect(page: &mut Page) -> Result<String> {
+    let (home, dist) = (page.url(), page.dist().to_path_buf());
+    page.serve(&dist, "/", 0)?;
+    equal("answers", page.eval(&format!("fetch('{home}nothing').then(() => 1, () => 0)"))?, json!(0))?;
+    Ok(home)
+}
+
+fn keep(page: &Page) -> Result<()> {
+    page.wait_text("keep-offline", " MB to download")?;
+    page.press("keep-offline", "Keep")?;
+    page.wait_until(
+        "document.querySelector('keep-offline progress').value > 0 || document.querySelector('[data-ready]')",
+    )?;
+    wait_until_kept(page)
+}
+
+/// Each wait ends with a further stored file, because all of them take longer than one wait may on a busy machine.
+fn wait_until_kept(page: &Page) -> Result<()> {
+    const READY: &str = "keep-offline[data-ready]";
+    const STORED: &str = "caches.keys()
+        .then((names) => Promise.all(names.map(async (name) => (await caches.open(name)).keys())))
+        .then((all) => all.flat().length)";
+    while page.count(READY)? == 0 {
+        let before = page.eval(STORED)?;
+        page.wait_until(&format!("document.querySelector('{READY}') || {STORED}.then((now) => now !== {before})"))?;
+    }
+    page.wait_text("keep-offline", "works without a network")
 }
 
 fn show_some(page: &Page, home: &str) -> Result<()> {
@@ -34,78 +72,98 @@ fn show_some(page: &Page, home: &str) -> Result<()> {
     Ok(())
 }
 
-fn the_second_visit_needs_no_network(page: &mut Page) -> Result<()> {
+fn a_first_visit_stores_what_was_opened(page: &mut Page) -> Result<()> {
     page.as_built();
-    let dist = page.dist().to_path_buf();
-    for prefix in ["/", "/docs/figures/"] {
-        page.serve(&dist, prefix, 0)?;
-        page.open("")?;
-        wait_until_cached(page)?;
-        let home = page.url();
-        // The new server has another port, so that nothing answers at the old address.
-        page.serve(&dist, prefix, 0)?;
-        ensure!(
-            page.eval(&format!("fetch('{home}nothing').then(() => 1, () => 0)"))? == json!(0),
-            "a server still answers at the old address"
-        );
-        page.goto(&home)?;
-        super::front::search_finds(page, "thundering herd", "The cache stampede")?;
-        show_some(page, &home)?;
-        page.goto(&format!("{home}quorum.html?from=a-bookmark"))?;
-        page.wait_for(".frame canvas[width]")?;
-    }
-    Ok(())
+    page.open("quorum.html")?;
+    wait_until_stored(page)?;
+    equal("files of other topics", page.take_requested()?.iter().find(|path| path.contains("raft")), None)?;
+    page.follow("#/kafka")?;
+    page.wait_for(".tabs")?;
+    wait_until_stored(page)?;
+    let home = disconnect(page)?;
+    page.goto(&format!("{home}quorum.html?from=a-bookmark"))?;
+    page.wait_for(".frame canvas[width]")?;
+    page.click(".to-explore")?;
+    page.press("header", "Share")?;
+    page.wait_for("dialog .copy input")?;
+    page.goto(&format!("{home}#/kafka"))?;
+    page.wait_for(".tabs")?;
+    page.goto(&format!("{home}raft.html"))?;
+    page.wait_text("h1", "This page needs a network")
 }
 
-/// Copies the build, and marks the copy as another version.
-fn copy_as_version_two(dist: &Path) -> Result<PathBuf> {
-    let copy = std::env::temp_dir().join(format!("moving-parts-version-{}", std::process::id()));
-    let _ = fs::remove_dir_all(&copy);
-    let mut folders = vec![PathBuf::new()];
-    while let Some(folder) = folders.pop() {
-        fs::create_dir_all(copy.join(&folder))?;
-        for file in fs::read_dir(dist.join(&folder))? {
-            let name = folder.join(file?.file_name());
-            if dist.join(&name).is_dir() {
-                folders.push(name);
-            } else {
-                fs::copy(dist.join(&name), copy.join(&name))?;
-            }
-        }
-    }
-    let page = fs::read_to_string(copy.join("index.html"))?;
-    fs::write(copy.join("index.html"), page.replace("<html ", "<html data-version=\"two\" "))?;
-    let worker = fs::read_to_string(copy.join("service-worker.js"))?;
-    let lines = worker.lines().map(|line| match line {
-        line if line.contains("\"index.html\":") => "  \"index.html\": \"\",\n".to_string(),
-        line if line.starts_with("const VERSION") => "const VERSION = \"two\";\n".into(),
-        line => format!("{line}\n"),
-    });
-    fs::write(copy.join("service-worker.js"), lines.collect::<String>())?;
-    Ok(copy)
+fn with_save_data_nothing_else_is_loaded(page: &mut Page) -> Result<()> {
+    page.as_built();
+    page.before_load("Object.defineProperty(navigator, 'connection', { value: { saveData: true } })");
+    page.open("quorum.html")?;
+    wait_until_stored(page)?;
+    equal("the module of Explore", page.take_requested()?.iter().find(|path| path.contains("screens-")), None)
 }
 
-fn a_new_version_is_offered_and_installed(page: &mut Page) -> Result<()> {
+fn everything_can_be_kept_and_removed(page: &mut Page) -> Result<()> {
     page.as_built();
+    page.mount("/docs/figures/")?;
     page.open("")?;
-    wait_until_cached(page)?;
-    let (home, port, dist) = (page.url(), page.port(), page.dist().to_path_buf());
-    let version = "document.documentElement.dataset.version ?? 'one'";
-    let two = copy_as_version_two(&dist)?;
-    page.serve(&dist, "/", 0)?;
-    page.serve(&two, "/", port)?;
-    page.goto(&format!("{home}#/quorum?lesson=majority.2"))?;
-    page.wait_text(".new-version", "A new version is available.")?;
-    equal("the version before the reader says so", page.eval(version)?, json!("one"))?;
-    page.click(".new-version button")?;
-    page.wait_until(&format!("({version}) === 'two' && document.querySelector('.lesson h1')"))?;
-    let hash = page.eval("location.hash")?;
-    ensure!(hash.as_str().is_some_and(|hash| hash.contains("majority")), "the lesson is lost: {hash}");
-    equal("caches", page.eval("caches.keys().then((names) => names.length)")?, json!(1))?;
-    page.serve(&dist, "/", 0)?;
+    keep(page)?;
+    let home = disconnect(page)?;
+    page.goto(&home)?;
+    super::front::search_finds(page, "thundering herd", "The cache stampede")?;
     show_some(page, &home)?;
-    equal("the version without a network", page.eval(version)?, json!("two"))?;
-    fs::remove_dir_all(two).context("the copy")
+    page.goto(&format!("{home}#/courses"))?;
+    page.press("keep-offline", "Remove")?;
+    page.wait_text("keep-offline", " MB to download")?;
+    page.goto(&format!("{home}quorum.html"))?;
+    page.wait_text("h1", "This page needs a network")
+}
+
+fn a_course_can_be_kept(page: &mut Page) -> Result<()> {
+    page.as_built();
+    page.open("#/courses?course=services")?;
+    keep(page)?;
+    let home = disconnect(page)?;
+    page.goto(&format!("{home}#/courses?course=services"))?;
+    page.click(".course-start .go-on")?;
+    page.wait_for("canvas[width]")?;
+    page.goto(&format!("{home}b-tree.html"))?;
+    page.wait_text("h1", "This page needs a network")
+}
+
+/// The worker of the release a12e9c9c has left a cache with such a name.
+fn a_site_that_an_earlier_release_stored_stays_whole(page: &mut Page) -> Result<()> {
+    page.as_built();
+    page.goto(&format!("{}licences.txt", page.url()))?;
+    page.eval("caches.open('moving-parts / 0123abcd').then((it) => it.add('raft.html')).then(() => true)")?;
+    page.take_requested()?;
+    page.open("")?;
+    wait_until_kept(page)?;
+    equal("the unchanged page", page.take_requested()?.iter().find(|path| *path == "/raft.html"), None)?;
+    let home = disconnect(page)?;
+    show_some(page, &home)
+}
+
+fn a_new_version_is_offered_and_loads_only_what_changed(page: &mut Page) -> Result<()> {
+    page.as_built();
+    page.open("quorum.html#/quorum?lesson=majority.2")?;
+    wait_until_stored(page)?;
+    let one = page.eval(BUILD)?;
+    let two = deploy(page, &["lessons/quorum-", "lessons/raft-"])?;
+    page.take_requested()?;
+    page.reload()?;
+    page.run("navigator.serviceWorker.ready.then((it) => it.update())", &[])?;
+    page.wait_text(".new-version", "A new version is available.")?;
+    equal("the version before the reader says so", page.eval(BUILD)?, one)?;
+    page.click(".new-version button")?;
+    page.wait_until(&format!("{BUILD} === '{}' && document.querySelector('.lesson h1')", two.build))?;
+    page.wait_text(".lesson h1", "Stale reads and majorities")?;
+    let mut loaded = page.take_requested()?;
+    loaded.retain(|path| path != "/service-worker.js" && !path.starts_with("/stills/"));
+    equal("downloads", loaded, vec![format!("/{}", two.build), "/lessons/quorum-22222222.txt".into()])?;
+    let builds = "caches.keys().then((names) => names.filter((it) => it.endsWith('.json')).length)";
+    equal("stored builds", page.eval(builds)?, json!(1))?;
+    let home = disconnect(page)?;
+    page.goto(&format!("{home}quorum.html"))?;
+    page.wait_for(".frame canvas[width]")?;
+    equal("the version without a network", page.eval(BUILD)?, json!(two.build))
 }
 
 fn an_embedded_figure_installs_no_service_worker(page: &mut Page) -> Result<()> {
@@ -129,8 +187,7 @@ fn every_explainer_has_a_page_of_its_own(page: &mut Page) -> Result<()> {
     }
     page.open("quorum.html")?;
     let card = page.attribute("meta[property='og:image']", "content")?.unwrap_or_default();
-    let there = page.eval(&format!("fetch('{card}').then((answer) => answer.ok)"))?;
-    equal(&card, there, json!(true))?;
+    ensure!(card.ends_with("cards/quorum.png") && page.dist().join("cards/quorum.png").is_file(), "no card: {card}");
     // The separate page of an explainer also leads to the front page.
     page.follow("#/")?;
     page.wait_for(".home[data-alive]")?;
@@ -143,6 +200,7 @@ fn the_single_file_has_everything(page: &mut Page) -> Result<()> {
     let home = crate::setup::file_url(&file)?;
     page.goto(&home)?;
     super::front::search_finds(page, "thundering herd", "The cache stampede")?;
+    page.wait_until("document.querySelector('footer [download]').href.includes('plotters')")?;
     show_some(page, &home)?;
     // The single-file build can also do long computations, in a worker or on the page itself.
     page.goto(&format!("{home}#/quorum?w=1&r=1"))?;

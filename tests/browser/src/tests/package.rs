@@ -10,6 +10,7 @@ use super::Skipped;
 use super::embed::{Host, state};
 use crate::npm;
 use crate::page::{Page, equal};
+use crate::version::files_in;
 
 crate::tests::tests![an_installed_package_shows_a_figure on [Chromium]];
 
@@ -43,6 +44,10 @@ fn an_installed_package_shows_a_figure(page: &mut Page) -> Result<()> {
     let shown = state(page, "moving-parts")?;
     ensure!(shown["link"].as_str().is_some_and(|link| link.contains("hash-ring")), "the figure shows {shown}");
 
+    some_figures_can_be_copied(page, &blog, |arguments| {
+        run("npx", &[&["--offline", "--no-install", "moving-parts", "copy"], arguments].concat())
+    })?;
+
     let mut serve = Command::new("node");
     serve.arg(blog.folder.join("node_modules/moving-parts/package/cli.mjs"));
     let mut server = serve.args(["serve", "--port", "0"]).stdout(Stdio::piped()).spawn()?;
@@ -51,4 +56,52 @@ fn an_installed_package_shows_a_figure(page: &mut Page) -> Result<()> {
     server.kill()?;
     server.wait()?;
     front
+}
+
+fn some_figures_can_be_copied(page: &Page, blog: &Host, copy: impl Fn(&[&str]) -> Result<String>) -> Result<()> {
+    for (arguments, why) in
+        [(["few", "--only=kafak"], "no explainer “kafak”"), (["figures", "--only=raft"], "whole site")]
+    {
+        ensure!(copy(&arguments).is_err_and(|error| error.to_string().contains(why)), "{arguments:?} was not refused");
+    }
+    let said = copy(&["docs/few", "--only", "kafka"])?;
+    ensure!(said.contains("src=\"/few/embed.js\""), "MkDocs serves its folder docs at the root: {said}");
+    // A later copy keeps the earlier figures.
+    copy(&["docs/few", "--only", "quorum,capacity"])?;
+    let folder = blog.folder.join("docs/few");
+    let files = files_in(&folder, "")?;
+    ensure!(files.len() < 50, "{files:?}");
+    for name in files.iter().filter(|name| name.ends_with(".html")) {
+        let text = fs::read_to_string(folder.join(name))?;
+        let names_file = |value: &&str| value.contains('.') && !value.contains(' ');
+        let missing = text
+            .split('"')
+            .skip(1)
+            .step_by(2)
+            .filter(names_file)
+            .find(|it| !it.contains(':') && !folder.join(it).is_file());
+        equal(&format!("a missing file in {name}"), missing, None)?;
+    }
+    let figures = "<moving-parts id=a explainer=kafka controls=all></moving-parts>
+        <moving-parts id=b explainer=quorum lesson=majority></moving-parts>
+        <moving-parts id=c explainer=capacity controls=all></moving-parts>";
+    fs::write(
+        blog.folder.join("index.html"),
+        format!("<!doctype html><script src=docs/few/embed.js></script>{figures}"),
+    )?;
+    blog.server.take_served();
+    page.goto(&blog.server.url())?;
+    for id in ["#a", "#b", "#c"] {
+        page.scroll_to(id)?;
+        state(page, id)?;
+        page.frame(Some(id))?;
+        page.wait_for(".stage canvas[width]")?;
+        let leads_inside = "[...document.links].some((it) => it.origin === location.origin)";
+        equal("links into the copy", page.eval(leads_inside)?, false.into())?;
+        page.frame(None)?;
+    }
+    page.goto(&format!("{}docs/few/quorum.html", blog.server.url()))?;
+    page.wait_text(".credit", "Quorum")?;
+    let missing = blog.server.take_served().into_iter().find(|served| served.status == 404);
+    equal("a missing file", missing.map(|served| served.path), None)
 }

@@ -224,7 +224,7 @@ fn a_lesson_shows_the_answer_after_the_question(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-fn paste(page: &Page, tab: u32, text: &str) -> Result<()> {
+pub fn paste(page: &Page, tab: u32, text: &str) -> Result<()> {
     page.menu("Your data")?;
     page.wait_for("dialog[open] textarea")?;
     page.click(&format!("dialog .seg button:nth-child({tab})"))?;
@@ -415,7 +415,9 @@ fn follows_the_reader_s_theme(page: &mut Page) -> Result<()> {
 fn a_panic_has_a_message_and_a_report(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?do=2s:add&t=3")?;
     page.wait_for(".stage canvas[width]")?;
+    page.run("document.querySelector('meta[name=repository]').content = 'https://example.org/parts'", &[])?;
     page.run("try { window.movingParts.panic() } catch (ended) {}", &[])?;
+    equal("where reports go", page.attribute(".crash a", "href")?, Some("https://example.org/parts/issues".into()))?;
     page.wait_text(".crash", "Something in this page broke")?;
     let report = page.eval("document.querySelector('.crash textarea').value")?;
     let report = report.as_str().unwrap_or_default();

@@ -8,6 +8,7 @@ use moving_parts::explainers::{Entry, REGISTRY, topic_folder};
 use serde_json::json;
 
 use super::Test;
+use super::embed::{Host, assert_only, assert_whole, code_from_share, html};
 use super::tour::looks_right;
 use crate::browser;
 use crate::page::{Page, equal};
@@ -24,10 +25,13 @@ pub fn tests() -> Vec<Test> {
             page.wait_text(".reading h1", entry.meta.title)?;
             page.wait_for(".frame canvas[width]")?;
             page.click(".to-explore")?;
+            let figure = code_from_share(page, "full width")?;
+            page.key("Escape")?;
             it_can_be_explored(page, entry)?;
             its_runs_equal_native_ones(page, entry.meta.slug)?;
             its_pictures_equal_native_ones(page, entry.meta.slug)?;
-            page.assert_clean()
+            page.assert_clean()?;
+            its_figure_is_whole(page, &figure)
         };
         Test { name: format!("topics::{}", entry.meta.slug), source: file!(), run: Box::new(run), on: browser::ALL }
     };
@@ -63,6 +67,16 @@ fn it_can_be_explored(page: &Page, entry: &Entry) -> Result<()> {
     }
     // A run that plays on would take processor time from the other checks.
     page.run("document.querySelector('.play[aria-label=Pause]')?.click()", &[]).map(drop)
+}
+
+/// In a post on a phone, in a column of text, and in a wide page.
+fn its_figure_is_whole(page: &Page, code: &str) -> Result<()> {
+    let host = Host::open(page, &html("", code))?;
+    for width in [358, 720, 1_100] {
+        page.run(&format!("document.body.style.width = '{width}px'"), &[])?;
+        assert_whole(page, "moving-parts").with_context(|| format!("a figure of {width} px"))?;
+    }
+    assert_only(page, &host)
 }
 
 /// The same link gives the same run in the browser and in native code, bit for bit. A law keeps `digests.txt` equal to

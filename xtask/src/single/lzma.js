@@ -1,30 +1,7 @@
-// The script of the single file. The build has joined all files of the app, compressed them (LZMA, lc 3, lp 0, pb 0)
-// and written them as text: each 13 bits are two of 93 characters.
-// The build puts `loader.js` and `app.js` at the marks below. They use `fetch`, `Worker` and `loader`.
-/* eslint no-unused-vars: ["error", { varsIgnorePattern: "^(fetch|Worker|loader)$" }] */
-"use strict";
-/** @type {[name: string, size: number][]} */
-const LIST = [];
-const BYTES = 0;
-
-/** @param {string} text */
-const bytesOf = (text) => {
-  const out = new Uint8Array(BYTES);
-  let at = 0, bits = 0, held = 0, first = -1;
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    if (code < 33) continue;
-    const digit = code - 33 - Number(code > 60);
-    if (first < 0) { first = digit; continue; }
-    held |= (first * 93 + digit) << bits;
-    first = -1;
-    for (bits += 13; bits > 7; bits -= 8, held >>>= 8) out[at++] = held;
-  }
-  return out;
-};
+// Unpacks LZMA without a header, with lc 3, lp 0 and pb 0.
 
 /** @param {Uint8Array} src @param {number} size */
-const unpacked = (src, size) => {
+export const unpacked = (src, size) => {
   const out = new Uint8Array(size);
   /** @param {number} n */
   const odds = (n) => new Uint16Array(n).fill(1024);
@@ -152,59 +129,3 @@ const unpacked = (src, size) => {
   }
   return out;
 };
-
-const inWorker = typeof document === "undefined";
-/** @type {Map<string, Uint8Array<ArrayBuffer>>} */
-const files = new Map();
-/** @type {Record<string, string>} */
-const KINDS = { wasm: "application/wasm", txt: "text/plain" };
-// Replaces the browser's `fetch`, because the app only requests files that are inside this one.
-/** @param {string | URL} url */
-const fetch = async (url) => {
-  const name = new URL(url, "file:///").pathname.slice(1);
-  const bytes = files.get(name);
-  if (!bytes) throw new TypeError(`${name} is not in this file`);
-  return new Response(bytes, { headers: { "content-type": KINDS[name.slice(name.lastIndexOf(".") + 1)] ?? "application/octet-stream" } });
-};
-// Replaces the browser's `Worker`: starts a worker with the text of this script. If the browser refuses, the page does
-// the work itself.
-const Worker = function () {
-  const text = new Blob([document.getElementById("program")?.textContent ?? ""], { type: "text/javascript" });
-  const worker = new globalThis.Worker(URL.createObjectURL(text));
-  worker.postMessage(files);
-  return worker;
-};
-
-const loader = {};
-const app = /** @type {{ init(): Promise<unknown> }} */ ({});
-{
-/* LOADER */
-}
-{
-/* APP */
-}
-
-if (inWorker) {
-  /** @param {MessageEvent<typeof files>} event */
-  onmessage = (event) => {
-    onmessage = null;
-    event.data.forEach((bytes, name) => files.set(name, bytes));
-    app.init();
-  };
-} else {
-  const loading = window.movingPartsLoading;
-  try {
-    const place = document.getElementById("files");
-    if (!place) throw new Error("this file is incomplete");
-    const all = unpacked(bytesOf(place.textContent), LIST.reduce((sum, [, size]) => sum + size, 0));
-    place.remove();
-    let from = 0;
-    for (const [name, size] of LIST) {
-      files.set(name, all.subarray(from, from + size));
-      from += size;
-    }
-    app.init().then(loading.done, loading.failed);
-  } catch (error) {
-    loading.failed(error);
-  }
-}

@@ -1,44 +1,80 @@
-//! Builds the single file that contains the whole app and opens from a disk without a network.
+//! Pages that have the program inside, and open from a disk: the single file with the whole app, and a saved figure.
 
-use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
+use crate::hashing::without_hash;
 use crate::packer::Packer;
+use crate::site::{Addresses, Files, SITE_STYLE, STYLE};
+use crate::{glue, licences};
 
 pub const NAME: &str = "moving-parts.html";
-const PROGRAM: &str = include_str!("single.js");
+/// The page of a saved figure, before `assets/save-figure.js` has put the figure's files into it.
+pub const FIGURE_PAGE: &str = "saved-figure.txt";
 
 /// Makes the single file from `files`, whose names have no hashes yet.
-pub fn file(files: &BTreeMap<String, Vec<u8>>, packer: &Packer) -> Result<String> {
-    let text = |name: &str| -> Result<&str> {
-        let bytes = files.get(name).with_context(|| format!("there is no {name}"))?;
-        Ok(std::str::from_utf8(bytes)?)
-    };
+pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<String> {
     let packed_files = packed_files(files);
     let list: Vec<(&String, usize)> = packed_files.iter().map(|(name, bytes)| (*name, bytes.len())).collect();
     let packed = packer.lzma(&Vec::from_iter(packed_files.iter().map(|(_, bytes)| &bytes[..])).concat())?;
+    let program = filled(
+        script("xtask/src/single/whole.js")?,
+        [
+            ("const LIST = [];", format!("const LIST = {};", serde_json::to_string(&list)?)),
+            ("const BYTES = 0;", format!("const BYTES = {};", packed.len())),
+        ],
+    )?;
+    page(files, program, &printable(&packed), &[STYLE, SITE_STYLE], addresses)
+}
 
-    let mut program = PROGRAM.to_string();
-    for (old, new) in [
-        ("const LIST = [];", format!("const LIST = {};", serde_json::to_string(&list)?)),
-        ("const BYTES = 0;", format!("const BYTES = {};", packed.len())),
-        ("/* LOADER */", loader(text("loader.js")?)?),
-        ("/* APP */", app(text("app.js")?)?),
-    ] {
-        ensure!(program.contains(old), "single.js has no `{old}`");
+pub fn figure_page(files: &Files, addresses: &Addresses) -> Result<String> {
+    page(files, script("xtask/src/single/figure.js")?, "", &[STYLE], addresses)
+}
+
+/// Reads a script without its comments, and puts the scripts that it imports in place of their imports.
+pub fn script(path: impl AsRef<Path>) -> Result<String> {
+    let path = path.as_ref();
+    let text = fs::read_to_string(path).with_context(|| format!("could not read {}", path.display()))?;
+    let line = |line: &str| match line.strip_prefix("import ").and_then(|rest| rest.split('"').nth(1)) {
+        Some(other) => script(path.with_file_name(other)),
+        None => Ok(format!("{}\n", line.trim_start_matches("export "))),
+    };
+    glue::without_comments(&text)?.lines().map(line).collect()
+}
+
+fn filled(mut program: String, marks: [(&str, String); 2]) -> Result<String> {
+    for (old, new) in marks {
+        ensure!(program.contains(old), "the script of a single file has no `{old}`");
         program = program.replacen(old, &new, 1);
     }
-    let (boot, style) = (text("boot.js")?, text(crate::site::STYLE)?);
-    for (name, text) in [("a script", program.as_str()), ("boot.js", boot), ("a style sheet", style)] {
+    Ok(program)
+}
+
+/// How a content security policy names an inline script or style sheet.
+pub fn policy_hash(text: &str) -> String {
+    format!("'sha256-{}'", STANDARD.encode(Sha256::digest(text)))
+}
+
+/// `packed` is the text from which `program` takes the app's files.
+fn page(files: &Files, program: String, packed: &str, sheets: &[&str], addresses: &Addresses) -> Result<String> {
+    let text = |name: &str| -> Result<&str> {
+        let file = files.iter().find(|(known, _)| without_hash(known) == name);
+        Ok(std::str::from_utf8(file.with_context(|| format!("there is no {name}"))?.1)?)
+    };
+    let marks = [("void \"LOADER\";", loader(text("loader.js")?)?), ("void \"APP\";", app(text("app.js")?)?)];
+    let program = format!("\"use strict\";\n{}", filled(program, marks)?);
+    let style = sheets.iter().map(|name| text(name)).collect::<Result<String>>()?;
+    let (boot, style, licences) = (text("boot.js")?, &*style, text(licences::NAME)?);
+    for (name, text) in [("a script", &*program), ("boot.js", boot), (STYLE, style), (licences::NAME, licences)] {
         let text = text.to_lowercase();
         let breaks_page = ["</script", "<!--", "</style"].iter().any(|tag| text.contains(tag));
         ensure!(!breaks_page, "{name} contains a tag that would end its element too early");
     }
-    let hash = |text: &str| format!("'sha256-{}'", STANDARD.encode(Sha256::digest(text)));
     let icon = format!("data:image/svg+xml;base64,{}", STANDARD.encode(text("icon.svg")?));
     Ok(format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
@@ -47,26 +83,28 @@ pub fn file(files: &BTreeMap<String, Vec<u8>>, packer: &Packer) -> Result<String
          script-src {} {} 'wasm-unsafe-eval'; style-src {}; img-src data: blob:; worker-src blob:; \
          base-uri 'none'; form-action 'none'\">\n\
          <title>Moving Parts</title>\n<meta name=\"color-scheme\" content=\"light dark\">\n\
+         <meta name=\"repository\" content=\"{}\">\n\
          <link rel=\"icon\" href=\"{icon}\">\n<style>{style}</style>\n</head>\n<body>\n\
          <p id=\"loading\" role=\"status\">Loading…</p>\n\
          <noscript><p class=\"loading-problem\">Moving Parts runs its simulations in your browser, so it needs \
          JavaScript. Nothing you enter leaves the page.</p></noscript>\n\
-         <script type=\"text/plain\" id=\"files\">\n{}</script>\n\
-         <script type=\"module\" id=\"program\">{program}</script>\n<script>{boot}</script>\n</body>\n</html>\n",
-        hash(&program),
-        hash(boot),
-        hash(style),
-        printable(&packed),
+         <script type=\"text/plain\" id=\"files\">\n{packed}</script>\n\
+         <script type=\"module\" id=\"program\">{program}</script>\n<script>{boot}</script>\n\
+         <script type=\"text/plain\" id=\"licences\">{licences}</script>\n</body>\n</html>\n",
+        policy_hash(&program),
+        policy_hash(boot),
+        policy_hash(style),
+        addresses.repository.trim_end_matches('/'),
     ))
 }
 
 /// The files that the app fetches. Articles come without their stills. Their other pictures have no address here, so
 /// the app fetches those as well.
-fn packed_files(files: &BTreeMap<String, Vec<u8>>) -> Vec<(&String, Vec<u8>)> {
+fn packed_files(files: &Files) -> Vec<(&String, Vec<u8>)> {
     let mut packed = Vec::new();
     for (name, bytes) in files {
         let is_picture = ["thumbnails/", "charts/", "front/"].iter().any(|folder| name.starts_with(folder));
-        if is_picture || name.ends_with(".wasm") || name.ends_with(".txt") {
+        if is_picture || name.ends_with(".wasm") || name.ends_with(".txt") && name != licences::NAME {
             packed.push((name, bytes.clone()));
         } else if name.ends_with(".html") {
             let page = String::from_utf8_lossy(bytes)

@@ -1,0 +1,38 @@
+// What the build, the page, the service worker and the package's command tell each other.
+
+/** An entry of `files.json`. `xtask/src/file_list.rs` explains its fields. */
+interface SiteFile {
+  name: string;
+  digest: string;
+  bytes: number;
+  gzip: number;
+  role: "figure" | "frame" | "post" | "site";
+  core: boolean;
+  topic: string | null;
+}
+
+/** A wish is `all`, `core`, `rest` (the other files of no topic), `topic/SLUG` or `file/NAME`. */
+interface WorkerRequest {
+  call: "keep" | "measure" | "forget";
+  wishes: string[];
+}
+
+/** The sizes of the files of some wishes: on the device, to download, and still to download. */
+interface Stored {
+  isKept: boolean;
+  bytes: number;
+  download: number;
+  missing: number;
+}
+
+/** What a saved figure shows. `topics` has slugs with spaces between them, and `site` may be empty. */
+interface SavedFigure {
+  title: string;
+  topics: string;
+  /** Whether it shows a lesson or a panel, and whether that lesson is a teacher's own. */
+  hasExtras: boolean;
+  hasOwnLesson: boolean;
+  query: string;
+  link: string;
+  site: string;
+}

@@ -1,0 +1,74 @@
+//! What the scripts around the program do for it: `boot.js` recovers from a deploy, and `save-figure.js` makes a file of
+//! a figure.
+
+use super::browser::field;
+use super::ui::keep;
+use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::{Function, Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+
+fn scripts() -> JsValue {
+    field(&js_sys::global(), "movingPartsLoading")
+}
+
+fn function(name: &str) -> Option<Function> {
+    field(&scripts(), name).dyn_into().ok()
+}
+
+/// `None` if the scripts lack the function, or if it throws.
+pub fn call(name: &str, argument: &JsValue) -> Option<JsValue> {
+    function(name)?.call1(&JsValue::NULL, argument).ok()
+}
+
+async fn ask(name: &str, argument: &JsValue) -> Option<JsValue> {
+    JsFuture::from(call(name, argument)?.unchecked_into::<Promise>()).await.ok()
+}
+
+/// Says why a file could not be loaded. If the site has a new version, this reloads the page instead, and never ends.
+pub async fn recover() -> &'static str {
+    match ask("recover", &JsValue::NULL).await.is_some_and(|is_outdated| is_outdated.is_truthy()) {
+        true => {
+            "The site has been updated, so this part needs a reload. Your data is too large for the address: after the \
+             reload, open it again."
+        }
+        false if super::site::is_single_file() => "This file was saved without this part.",
+        false => "This part of the page could not be loaded. Check the connection, then try again.",
+    }
+}
+
+/// What a screen says when the page is about to reload itself.
+pub enum Reload {
+    WouldLoseData,
+    /// The next page can read this number once.
+    WithNote(Option<u8>),
+}
+
+const NOTE: &str = "note";
+
+pub fn before_reload(answer: impl Fn() -> Reload + 'static) {
+    let listen = move |event: &web_sys::Event| match answer() {
+        Reload::WouldLoseData => event.prevent_default(),
+        Reload::WithNote(Some(note)) => drop(Reflect::set(&field(event, "detail"), &NOTE.into(), &note.into())),
+        Reload::WithNote(None) => {}
+    };
+    let options = EventListenerOptions::enable_prevent_default();
+    keep(web_sys::window().map(|it| EventListener::new_with_options(&it, "movingparts:reload", options, listen)));
+}
+
+pub fn take_note() -> Option<u8> {
+    let notes = field(&scripts(), "beforeReload");
+    let note = field(&notes, NOTE).as_f64()?;
+    let _ = Reflect::set(&notes, &NOTE.into(), &JsValue::NULL);
+    Some(note as u8)
+}
+
+/// Only a release on a host has its program in parts, and so can save a figure.
+pub fn can_save_figures() -> bool {
+    function("figureFile").is_some() && super::browser::meta("files").is_some_and(|name| name != "files.json")
+}
+
+/// The HTML of a saved figure. `figure` is a `SavedFigure` of `.ci/types/site.d.ts`.
+pub async fn figure_file(figure: &JsValue) -> Option<String> {
+    ask("figureFile", figure).await?.as_string()
+}

@@ -1,0 +1,137 @@
+//! `files.json`: which file of a build is needed for what. The service worker, Share and `moving-parts copy --only` choose
+//! their files from it. Its name has a hash of all that it lists, and every page names it, so it also identifies the
+//! build.
+
+use std::collections::BTreeMap;
+
+use anyhow::Result;
+use serde_json::json;
+
+use crate::hashing::{digest, hashed_name, without_hash};
+use crate::licences;
+use crate::linker::APP;
+use crate::linker::plan::{EXTRAS, FIGURE};
+use crate::notices::NOT_FOUND;
+use crate::site::{Files, Site, WORKER};
+
+pub const NAME: &str = "files.json";
+
+/// The modules that a figure may load, besides those of its explainer.
+const FIGURE_MODULES: [&str; 8] = [APP, FIGURE, "lesson", "panels", "charts", "calculator", "own_lesson", "dialogs"];
+/// The page of a figure, and what it loads besides the program.
+const FRAME: [&str; 9] =
+    ["app.html", "boot.js", "start.js", "loader.js", "app.js", "worker.js", "style.css", "icon.svg", licences::NAME];
+/// How the names begin of the files that a first visit stores, so that the reader can go from an article to Explore and to
+/// Share without a network.
+const CORE: [&str; 13] = [
+    "app",
+    "article.wasm",
+    "calculator.wasm",
+    "charts.wasm",
+    "dialogs.wasm",
+    "export.wasm",
+    "figure.wasm",
+    "figures.txt",
+    "front.wasm",
+    "index.html",
+    "lessons/glossary.txt",
+    "screens.wasm",
+    "worker.js",
+];
+/// How the names begin of files that are not listed: live figures replace the stills, and the others are for hosts.
+const UNLISTED: [&str; 5] = ["stills/", "sitemap.xml", "_headers", NOT_FOUND, WORKER];
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Role {
+    /// The program and the texts of a figure.
+    Figure,
+    Frame,
+    /// What only another site's page loads.
+    Post,
+    /// What no figure needs.
+    Site,
+}
+
+/// A file's role, and its topic if it has one. `name` has no hash.
+fn purpose<'a>(name: &str, slugs: &[&'a str]) -> (Role, Option<&'a str>) {
+    let (folder, rest) = name.split_once('/').unwrap_or(("", name));
+    let stem = rest.split(['/', '.']).next().unwrap_or_default();
+    let slug = [EXTRAS, "-light", "-dark"].iter().fold(stem, |stem, end| stem.trim_end_matches(end)).replace('_', "-");
+    let is_module = name.ends_with(".wasm");
+    let topic = slugs.iter().copied().find(|known| *known == slug);
+    let topic = topic.filter(|_| is_module || !folder.is_empty() || name.ends_with(".html"));
+    let role = match folder {
+        "lessons" => Role::Figure,
+        "posters" | "cards" => Role::Post,
+        "" if is_module && (topic.is_some() || FIGURE_MODULES.contains(&stem)) => Role::Figure,
+        "" if name == "embed.js" => Role::Post,
+        "" if FRAME.contains(&name) => Role::Frame,
+        _ => Role::Site,
+    };
+    (role, topic)
+}
+
+pub fn is_listed(name: &str) -> bool {
+    !UNLISTED.iter().any(|start| name.starts_with(start))
+}
+
+/// The digests of the pages before they name files with hashes. With them, a page counts as unchanged if its own content
+/// is.
+pub fn page_digests(files: &Files) -> BTreeMap<String, String> {
+    files.iter().filter(|(name, _)| name.ends_with(".html")).map(|(name, page)| (name.clone(), digest(page))).collect()
+}
+
+/// Adds the list to the site, and its name to the pages and the service worker. `gzip` has the size of each listed file.
+pub fn add(
+    site: &mut Site,
+    slugs: &[&str],
+    pages: &BTreeMap<String, String>,
+    gzip: &BTreeMap<String, usize>,
+) -> Result<()> {
+    let entry = |(name, gzip): (&String, &usize)| {
+        let (bytes, (role, topic)) = (&site.files[name], purpose(&without_hash(name), slugs));
+        let (role, digest) = (format!("{role:?}").to_lowercase(), pages.get(name).cloned().unwrap_or(digest(bytes)));
+        let is_core = topic.is_none() && CORE.iter().any(|start| without_hash(name).starts_with(start));
+        json!({ "name": name, "digest": digest, "bytes": bytes.len(), "gzip": gzip, "role": role, "topic": topic, "core": is_core })
+    };
+    let list = serde_json::to_vec(&Vec::from_iter(gzip.iter().map(entry)))?;
+    let name = hashed_name(NAME, &list);
+    for (_, file) in site.files.iter_mut().filter(|(file, _)| file.ends_with(".html") || *file == WORKER) {
+        *file = str::from_utf8(file)?.replacen(&format!("\"{NAME}\""), &format!("\"{name}\""), 1).into_bytes();
+    }
+    site.files.insert(name, list);
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_belongs_to_the_topic_that_it_is_named_after() {
+        let of = |name| purpose(name, &["hash-ring", "search", "cap", "capacity"]);
+        assert_eq!(of("hash_ring_extras.wasm"), (Role::Figure, Some("hash-ring")));
+        assert_eq!(of("lessons/capacity.txt"), (Role::Figure, Some("capacity")));
+        assert_eq!(of("lessons/glossary.txt"), (Role::Figure, None));
+        assert_eq!(of("posters/cap-dark.svg"), (Role::Post, Some("cap")));
+        assert_eq!(of("charts/cap/strong.2-x.svg"), (Role::Site, Some("cap")));
+        assert_eq!(of("search.html"), (Role::Site, Some("search")));
+        assert_eq!(of("search.txt"), (Role::Site, None), "the index of the site's search");
+        assert_eq!(of("checked.html"), (Role::Site, None));
+    }
+
+    #[test]
+    fn every_change_gives_the_pages_and_the_worker_another_name() {
+        let built = |picture: &str| {
+            let files = [("a.html", "\"files.json\""), (WORKER, "\"files.json\""), ("b.svg", picture)];
+            let files = Files::from(files.map(|(name, text)| (name.into(), text.into())));
+            let (pages, gzip) = (page_digests(&files), BTreeMap::from([("b.svg".into(), 1)]));
+            let mut site = Site { files, ..Site::default() };
+            add(&mut site, &[], &pages, &gzip).unwrap();
+            let name = String::from_utf8(site.files["a.html"].clone()).unwrap();
+            assert!(site.files.contains_key(name.trim_matches('"')) && site.files[WORKER] == name.as_bytes());
+            name
+        };
+        assert_ne!(built("1"), built("2"));
+    }
+}

@@ -1,0 +1,30 @@
+// The script of the single file. The build has joined all files of the app, compressed them, and written them as text:
+// each 13 bits are two of 93 characters.
+import { unpacked } from "./lzma.js";
+import { run } from "./runtime.js";
+
+/** @type {[name: string, size: number][]} */
+const LIST = [];
+const BYTES = 0;
+
+/** @param {string} text */
+const bytesOf = (text) => {
+  const out = new Uint8Array(BYTES);
+  let at = 0, bits = 0, held = 0, first = -1;
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    if (code < 33) continue;
+    const digit = code - 33 - Number(code > 60);
+    if (first < 0) { first = digit; continue; }
+    held |= (first * 93 + digit) << bits;
+    first = -1;
+    for (bits += 13; bits > 7; bits -= 8, held >>>= 8) out[at++] = held;
+  }
+  return out;
+};
+
+run(async (text) => {
+  const all = unpacked(bytesOf(text), LIST.reduce((sum, [, size]) => sum + size, 0));
+  let end = 0;
+  return LIST.map(([name, size]) => [name, all.subarray(end, end += size)]);
+});
