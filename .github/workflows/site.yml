@@ -20,41 +20,71 @@ env:
   # The project's own version. In CI every lint is an error, and a newer compiler has new lints.
   RUSTUP_TOOLCHAIN: "1.95"
 
+# The runner is pinned, because a newer one has other browsers and another Python.
 jobs:
-  build:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
+  # This takes seconds, so a fork learns at once that Pages is off. The tests run anyway.
+  address:
+    if: github.ref == 'refs/heads/main'
+    runs-on: ubuntu-24.04
     permissions:
-      contents: read
       pages: read
+    outputs:
+      url: ${{ steps.pages.outputs.base_url }}
+    steps:
+      - id: pages
+        uses: actions/configure-pages@v6
+      - if: failure()
+        run: echo "::error title=GitHub Pages is off::Choose Settings → Pages → Source → GitHub Actions, then run this workflow again."
+
+  scripts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - name: Install Rust
-        run: >-
-          rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-          --component clippy,rustfmt --target wasm32-unknown-unknown
-      - name: Test
-        run: .ci/run
+      # Some of the recorders' packages have no wheels for the newest Python.
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+          cache: pip
+          cache-dependency-path: topics/*/recorder/requirements.txt
+      - run: .ci/lint
 
-      - name: Find the site's address
-        id: pages
-        if: github.ref == 'refs/heads/main'
-        uses: actions/configure-pages@v6
-      - name: Build the site for that address
-        if: github.ref == 'refs/heads/main'
-        env:
-          SITE_URL: ${{ steps.pages.outputs.base_url }}
-        run: cargo xtask build --single-file --url "$SITE_URL"
-      - if: github.ref == 'refs/heads/main'
+  pure:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/rust
+      - run: cargo xtask test --part pure
+
+  # Builds the site once, for its address, and hands on the files that it has tested.
+  page:
+    needs: address
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/rust
+      - env:
+          # AppArmor stops the runner's `chromium`: https://github.com/actions/runner-images/issues/12096
+          CHROMIUM: /usr/bin/google-chrome
+          # Only main has an address. A tag's files work on any host.
+          SITE_URL: ${{ needs.address.outputs.url }}
+        run: >-
+          cargo xtask test --part page --url "$SITE_URL"
+          --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - if: needs.address.result == 'success'
         uses: actions/upload-pages-artifact@v5
         with:
           path: dist
-
-      # The tests have left their build in dist/. It has no address, so it works on any host.
-      - name: Pack the tested build
-        if: github.ref_type == 'tag'
+      - if: github.ref_type == 'tag'
         run: |
           cargo xtask package --from dist --out target/release-files
           cp dist/moving-parts.html target/release-files/
@@ -67,8 +97,8 @@ jobs:
 
   publish:
     if: github.ref == 'refs/heads/main'
-    needs: build
-    runs-on: ubuntu-latest
+    needs: [address, scripts, pure, page]
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write
@@ -80,9 +110,10 @@ jobs:
         uses: actions/deploy-pages@v5
 
   release:
-    if: github.ref_type == 'tag'
-    needs: build
-    runs-on: ubuntu-latest
+    # Without a function such as cancelled(), GitHub would skip this job along with `address`.
+    if: ${{ !cancelled() && github.ref_type == 'tag' && !contains(needs.*.result, 'failure') }}
+    needs: [scripts, pure, page]
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     env:

@@ -35,6 +35,19 @@ pub struct Test {
     /// Fail if something cannot be tested on this machine, for example because a browser is not installed
     #[clap(long)]
     require: bool,
+    /// Run only one half of the checks, so that two machines can share them
+    #[clap(long, value_enum, conflicts_with = "since")]
+    part: Option<Part>,
+    #[clap(flatten)]
+    addresses: site::Addresses,
+}
+
+#[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
+enum Part {
+    /// Formatting, and the tests and lints that need no page
+    Pure,
+    /// The release build in dist/, its lints, and the browser tests
+    Page,
 }
 
 const OUT: &str = "dist";
@@ -74,33 +87,32 @@ impl Test {
         toolchain::ensure_component("fmt", "rustfmt")?;
         toolchain::ensure_component("clippy", "clippy")?;
         toolchain::ensure_wasm_target()?;
-        let is_page_affected = !matches!(&page, Page::Topics(topics) if topics.is_empty());
+        let is_page_affected =
+            self.part != Some(Part::Pure) && !matches!(&page, Page::Topics(topics) if topics.is_empty());
         // It gets the processor time that the pure tests leave over.
         let compiling = is_page_affected.then(start_compiling_the_page).transpose()?;
 
         let (mut steps, mut lints) = (Steps::default(), Lints::default());
-        steps.run("formatting", || commands::cargo(&["fmt", "--all", "--check"]));
-        let name =
-            if tools.is_empty() { format!("pure tests of {}", packages.join(", ")) } else { "pure tests".into() };
-        steps.run(&name, || pure_tests(&packages, &mut lints));
-        let programs = steps.run("the native programs", || native_programs(&packages, &mut lints));
-        for tool in tools {
-            // One command for each: together, they would need their libraries with other features, and compile them again.
-            let test = ["test", "--quiet", "--profile", "xtask", "--package", tool];
-            steps.run(&format!("tests of {tool}"), || lints.cargo(Command::new("cargo").args(test)));
+        if self.part == Some(Part::Page) {
+            steps.skip("formatting and pure tests", "--part page");
+        } else {
+            test_without_page(&packages, tools, &mut steps, &mut lints);
         }
+        let programs = steps.run("the native programs", || native_programs(&packages, &mut lints));
         steps.run("lints of that code", || lints.verdict());
 
         let mut counts = Vec::new();
         match compiling.zip(programs) {
             Some((compiling, ())) => counts = self.test_the_page(compiling, &page, &mut steps),
             None if is_page_affected => steps.skip("the page", "it needs the native programs"),
+            None if self.part.is_some() => steps.skip("the page", "--part pure"),
             None => steps.skip("the page", "the change cannot affect it"),
         }
         let outcome = steps.finish();
         let verdict = match &self.since {
             _ if outcome.is_err() => "Failed".into(),
             Some(commit) => format!("Everything that the changes since {commit} can affect passed"),
+            None if self.part.is_some() => "This part passed".into(),
             None => "Everything passed".into(),
         };
         println!("\n{verdict} after {}", waited.in_words());
@@ -111,7 +123,12 @@ impl Test {
 
     /// Returns a line with the numbers of tests for each browser.
     fn test_the_page(&self, compiling: Background, page: &Page, steps: &mut Steps) -> Vec<String> {
-        let options = Options { single_file: true, native: Some(compiled("native")), ..Options::new(Profile::Release) };
+        let options = Options {
+            single_file: true,
+            addresses: self.addresses.clone(),
+            native: Some(compiled("native")),
+            ..Options::new(Profile::Release)
+        };
         let built = steps.run("the release build", || {
             compiling.finish()?;
             site::build(&options, Path::new(OUT))
@@ -156,6 +173,17 @@ impl Test {
         });
         counts.push(last_line);
         naming_failed_tests(outcome, &failed)
+    }
+}
+
+fn test_without_page(packages: &[String], tools: &[&str], steps: &mut Steps, lints: &mut Lints) {
+    steps.run("formatting", || commands::cargo(&["fmt", "--all", "--check"]));
+    let name = if tools.is_empty() { format!("pure tests of {}", packages.join(", ")) } else { "pure tests".into() };
+    steps.run(&name, || pure_tests(packages, lints));
+    for tool in tools {
+        // One command for each: together, they would need their libraries with other features, and compile them again.
+        let test = ["test", "--quiet", "--profile", "xtask", "--package", tool];
+        steps.run(&format!("tests of {tool}"), || lints.cargo(Command::new("cargo").args(test)));
     }
 }
 
