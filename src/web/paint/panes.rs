@@ -57,7 +57,7 @@ pub struct Pane {
     shown: f64,
     /// The speed of the fastest shape in the picture, in pixels per millisecond. `None`: unknown.
     speed: Option<f32>,
-    /// Whether the canvases still show an earlier scene.
+    /// Whether the next scene is painted in full, as it must be if the canvases still show an earlier one.
     behind: bool,
 }
 
@@ -144,6 +144,10 @@ pub fn paint(sides: &mut [Side], look: &Look, focus: Option<Subject>, time: f64,
             end,
             ..View::sized(pane.width, pane.height)
         };
+        // Partial painting leaves slightly other shades at the edges of its areas, and a worker's last frame stays.
+        for pane in [&mut *stage, &mut *diagram].into_iter().filter(|pane| all && pane.fixed) {
+            pane.behind = true;
+        }
         if stage.is_laid_out() {
             let view = view(stage);
             stage.show(player.scene(&view), look, time);

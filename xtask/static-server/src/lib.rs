@@ -83,11 +83,11 @@ impl Server {
                 if stopped.load(Ordering::Relaxed) {
                     return;
                 }
-                let (site, served) = (site.clone(), served.clone());
+                let (site, served, stopped) = (site.clone(), served.clone(), stopped.clone());
                 // A connection that broke before it was accepted needs no answer.
                 if let Ok(connection) = connection {
                     // Errors are ignored: they only mean that the browser closed the connection, perhaps with its tab.
-                    thread::spawn(move || drop(answer_request(&site, &served, connection)));
+                    thread::spawn(move || drop(answer_request(&site, &served, &stopped, connection)));
                 }
             }
         }));
@@ -163,10 +163,19 @@ impl Answer {
     }
 }
 
-fn answer_request(site: &Site, served: &Mutex<Vec<Served>>, mut connection: TcpStream) -> io::Result<()> {
+fn answer_request(
+    site: &Site,
+    served: &Mutex<Vec<Served>>,
+    stopped: &AtomicBool,
+    mut connection: TcpStream,
+) -> io::Result<()> {
     // Without a timeout, threads would wait for ever: browsers open connections in advance and may never use them.
     connection.set_read_timeout(Some(Duration::from_secs(60)))?;
     let Some(head) = read_head(&mut connection)? else { return Ok(()) };
+    // Such a connection may outlive its server, whose files are no longer the site.
+    if stopped.load(Ordering::Relaxed) {
+        return Ok(());
+    }
     let mut words = head.split_whitespace();
     let (method, target) = (words.next().unwrap_or(""), words.next().unwrap_or(""));
     let path = target.split(['?', '#']).next().unwrap_or("").to_string();

@@ -417,7 +417,8 @@ fn a_figure_has_the_theme_of_the_page_around_it(page: &mut Page) -> Result<()> {
     page.run("document.body.dataset.mdColorScheme = 'slate'", &[])?;
     themed(page, "dark")?;
     // Another style sheet, while the figure is on a hidden slide
-    page.run("document.body.hidden = true; document.body.offsetHeight; document.styleSheets[0].disabled = true", &[])?;
+    page.run("document.body.hidden = true; document.styleSheets[0].disabled = true", &[])?;
+    page.settle()?;
     page.run("document.body.hidden = false", &[])?;
     themed(page, "light")?;
     assert_only(page, &host)

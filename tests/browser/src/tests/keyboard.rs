@@ -484,7 +484,7 @@ fn from_the_front_page_and_back(page: &mut Page) -> Result<()> {
         // After the reader has opened an explainer, the focus is in the explainer's page, so that a screen reader goes
         // on from there.
         page.wait_until("document.activeElement?.closest('main') || document.activeElement === document.body")?;
-        tab_to(page, &the("header a"))?;
+        tab_to(page, &the("header .mark"))?;
         page.key("Enter")?;
         page.wait_for(".card")?;
     }

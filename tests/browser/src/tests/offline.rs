@@ -1,6 +1,6 @@
 //! The app without a network: a second visit, a new version, the single file. Also the separate page of each explainer.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use moving_parts::explainers::REGISTRY;
 use serde_json::json;
 
@@ -148,9 +148,13 @@ fn a_new_version_is_offered_and_loads_only_what_changed(page: &mut Page) -> Resu
     let one = page.eval(BUILD)?;
     let two = deploy(page, &["lessons/quorum-", "lessons/raft-"])?;
     page.take_requested()?;
-    page.reload()?;
-    page.run("navigator.serviceWorker.ready.then((it) => it.update())", &[])?;
-    page.wait_text(".new-version", "A new version is available.")?;
+    // Firefox's driver would reload the page without the service worker.
+    page.open("quorum.html#/quorum?lesson=majority.2")?;
+    page.eval("navigator.serviceWorker.ready.then((it) => it.update()).then(() => true)")?;
+    let workers =
+        "navigator.serviceWorker.ready.then((it) => [it.installing, it.waiting, it.active].map((one) => one?.state))";
+    let offered = page.wait_text(".new-version", "A new version is available.");
+    offered.with_context(|| format!("the workers are {}", page.eval(workers).unwrap_or_default()))?;
     equal("the version before the reader says so", page.eval(BUILD)?, one)?;
     page.click(".new-version button")?;
     page.wait_until(&format!("{BUILD} === '{}' && document.querySelector('.lesson h1')", two.build))?;

@@ -104,6 +104,8 @@ fn acting_in_the_past_keeps_both_runs(page: &mut Page) -> Result<()> {
     page.key("a")?;
     page.wait_caption("cache-7 joins.")?;
     page.wait_until("document.querySelectorAll('.run').length === 2")?;
+    // The list of runs moves while the caption above it changes.
+    page.wait_for(".play[aria-label=Play]")?;
     page.click(".run")?;
     page.key("End")?;
     page.wait_text(".log", "cache-2 crashes")?;

@@ -61,10 +61,9 @@ fn a_saved_lesson_fits_into_a_page(page: &mut Page) -> Result<()> {
     equal("the first theme", page.eval(&theme)?, json!("light"))?;
     page.run("document.body.dataset.scheme = 'slate'", &[])?;
     page.wait_until(&format!("{theme} === 'dark'"))?;
-    page.frame(Some("iframe"))?;
-    page.click(".steps .next")?;
-    page.wait_step(2)?;
-    page.frame(None)?;
+    // WebKit's driver cannot switch to a frame of the same site.
+    page.run(&format!("{inside}.querySelector('.steps .next').click()"), &[])?;
+    page.wait_until(&format!("{inside}.querySelector('.dots').ariaLabel.startsWith('Step 2 of')"))?;
     equal("requests to the site", page.take_requested()?, vec![])?;
     equal("errors", page.errors()?, vec![])
 }

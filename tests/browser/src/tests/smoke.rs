@@ -10,7 +10,7 @@ crate::tests::tests![loads, loads_under_a_sub_path, survives_any_fragment, the_s
 fn loads(page: &mut Page) -> Result<()> {
     page.open("")?;
     page.wait_for("body *")?;
-    equal("title", page.title()?, "Moving Parts".into())?;
+    equal("title", page.title()?, moving_parts::front::page::TITLE.into())?;
     equal("elements with the message that the page is loading", page.count("#loading")?, 0)?;
     // Waits for the browser's warnings about preloaded files that the page does not use. Such downloads are wasted.
     std::thread::sleep(std::time::Duration::from_secs(4));
@@ -22,7 +22,7 @@ fn loads(page: &mut Page) -> Result<()> {
 fn loads_under_a_sub_path(page: &mut Page) -> Result<()> {
     page.mount("/docs/figures/")?;
     page.open("#/")?;
-    equal("title", page.title()?, "Moving Parts".into())?;
+    equal("title", page.title()?, moving_parts::front::page::TITLE.into())?;
     page.assert_clean()
 }
 
