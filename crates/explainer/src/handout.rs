@@ -182,7 +182,7 @@ fn fact(player: &dyn Player, step: &Step) -> Option<String> {
     Some(match evidence(player, step, &[])? {
         Evidence::Readout(readout) => format!("{}: {}", prose::with_unit(&readout), readout.label),
         Evidence::Check(Check { claim, verdict: Verdict::Holds, .. }) => format!("✓ {claim}"),
-        Evidence::Check(Check { claim, verdict: Verdict::Broken(..), .. }) => format!("✕ Violated: “{claim}”"),
+        Evidence::Check(Check { breach, verdict: Verdict::Broken(..), .. }) => format!("✕ {breach}"),
     })
 }
 

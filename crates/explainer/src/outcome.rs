@@ -39,7 +39,16 @@ pub enum Verdict {
 pub struct Check {
     pub key: &'static str,
     pub claim: &'static str,
+    /// What has happened if the claim is broken.
+    pub breach: &'static str,
     pub verdict: Verdict,
+}
+
+impl Check {
+    /// The sentence that is true of the run.
+    pub fn finding(&self) -> &'static str {
+        if self.verdict == Verdict::Holds { self.claim } else { self.breach }
+    }
 }
 
 /// A metric measured in the run, together with its theoretical prediction.

@@ -78,21 +78,38 @@ impl Offer {
     }
 }
 
-/// An invariant to check, as (key, description).
-pub type Claim = (&'static str, &'static str);
+/// An invariant to check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Claim {
+    pub key: &'static str,
+    /// What is true while it holds: “No write is lost”.
+    pub promise: &'static str,
+    /// What has happened if it fails: “A write was lost”.
+    pub breach: &'static str,
+}
+
+impl Claim {
+    pub const fn new(key: &'static str, promise: &'static str, breach: &'static str) -> Claim {
+        Claim { key, promise, breach }
+    }
+
+    pub fn judged(self, verdict: Verdict) -> Check {
+        Check { key: self.key, claim: self.promise, breach: self.breach, verdict }
+    }
+}
 
 /// The first violation of each check, as (check key, time, counterexample).
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Violations(Vec<(&'static str, Micros, String)>);
 
 impl Violations {
-    pub fn holds(&self, (key, _): Claim) -> bool {
-        self.0.iter().all(|known| known.0 != key)
+    pub fn holds(&self, claim: Claim) -> bool {
+        self.0.iter().all(|known| known.0 != claim.key)
     }
 
     pub fn add(&mut self, claim: Claim, at: Micros, why: String) {
         if self.holds(claim) {
-            self.0.push((claim.0, at, why));
+            self.0.push((claim.key, at, why));
         }
     }
 
@@ -101,7 +118,7 @@ impl Violations {
             Some((_, at, why)) => Verdict::Broken(*at, why.clone()),
             None => Verdict::Holds,
         };
-        claims.iter().map(|&(key, claim)| Check { key, claim, verdict: verdict(key) }).collect()
+        claims.iter().map(|claim| claim.judged(verdict(claim.key))).collect()
     }
 }
 

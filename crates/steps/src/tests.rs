@@ -7,7 +7,7 @@ use explainer::{Kind, Meta, Offer, Readout, Readouts as _, SettingRules, Simulat
 use sim::{SECOND, digest};
 use sketch::Area;
 
-const SMALL: Claim = ("small", "The count stays below 3");
+const SMALL: Claim = Claim::new("small", "The count stays below 3", "The count reached 3");
 
 explainer::settings! {
     pub struct Settings {

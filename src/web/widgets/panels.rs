@@ -193,10 +193,7 @@ pub fn readout(readout: Readout) -> Vec<El> {
 
 /// Renders a check's pass or fail icon and its claim.
 pub fn verdict(check: Check) -> Vec<El> {
-    let holds = check.verdict == Verdict::Holds;
-    // Without a prefix, the text “✕ No server is overloaded” reads as if no server were overloaded.
-    let claim = if holds { check.claim.to_string() } else { format!("Violated: “{}”", check.claim) };
-    vec![sign(holds), div("l").text(&claim)]
+    vec![sign(check.verdict == Verdict::Holds), div("l").text(check.finding())]
 }
 
 fn sign(holds: bool) -> El {
@@ -230,7 +227,7 @@ pub fn checks(page: PageState) -> El {
             Verdict::Holds => el("li").class("check").child(sign(true)).child(el("span").text(check.claim)),
             Verdict::Broken(at, why) => {
                 let claim = el("span")
-                    .text(check.claim)
+                    .text(check.breach)
                     .child(words::paragraph(page, &explainer::prose::with_links_only(&why), &[]).class("soft"));
                 let go = button(&time::label(at, page.pace()), move || seek_to(page, at)).class("linkish");
                 let go = go.label(&format!("Go to {}, when this check broke", time::label(at, page.pace())));

@@ -52,7 +52,7 @@ fn marks(page: PageState) -> Vec<(u64, bool, String)> {
             if let Verdict::Broken(at, _) = check.verdict
                 && at <= shown
             {
-                marks.push((at.saturating_mul(1_000) / end, true, format!("Violated: “{}”", check.claim)));
+                marks.push((at.saturating_mul(1_000) / end, true, check.breach.into()));
             }
         }
     });

@@ -8,15 +8,22 @@ use explainer::report::Claim;
 use sim::Micros;
 use steps::{Moment, Readouts};
 
-const REVOCATION: Claim = ("revocation", "No call gets in after the login is revoked");
-const ACCESS: Claim = ("access", "Ada gets in until she logs out");
-const GENUINE: Claim = ("genuine", "A changed token is refused");
-const ONCE: Claim = ("once", "A request takes effect at most once");
-const KEPT: Claim = ("kept", "No confirmed update is lost");
-const COMPATIBLE: Claim = ("compatible", "Every app shows the right price");
-const PRIVILEGE: Claim = ("privilege", "The report’s key is used only to read");
-const CODE: Claim = ("code", "Only the app gets a token");
-const PRIVATE: Claim = ("private", "Neither network nor disk gives the address away");
+const REVOCATION: Claim =
+    Claim::new("revocation", "No call gets in after the login is revoked", "A call got in after the login was revoked");
+const ACCESS: Claim = Claim::new("access", "Ada gets in until she logs out", "Ada was refused before she logged out");
+const GENUINE: Claim = Claim::new("genuine", "A changed token is refused", "A changed token was accepted");
+const ONCE: Claim = Claim::new("once", "A request takes effect at most once", "A request took effect more than once");
+const KEPT: Claim = Claim::new("kept", "No confirmed update is lost", "A confirmed update was lost");
+const COMPATIBLE: Claim =
+    Claim::new("compatible", "Every app shows the right price", "An app did not show the right price");
+const PRIVILEGE: Claim =
+    Claim::new("privilege", "The report’s key is used only to read", "The report’s key was used for more than reading");
+const CODE: Claim = Claim::new("code", "Only the app gets a token", "Somebody other than the app got a token");
+const PRIVATE: Claim = Claim::new(
+    "private",
+    "Neither network nor disk gives the address away",
+    "The network or the disk gave the address away",
+);
 
 impl Readouts for Demo {
     const CHECKS: &'static [Claim] = &[REVOCATION, ACCESS, GENUINE, ONCE, KEPT, COMPATIBLE, PRIVILEGE, CODE, PRIVATE];

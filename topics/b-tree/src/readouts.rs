@@ -9,10 +9,20 @@ use steps::{Moment, Readouts};
 /// The number of keys for which a tree is computed, but not built.
 pub const HUGE: u64 = 100_000_000;
 
-pub const HALF_FULL: Claim = ("half-full", "Splits and deletes leave every leaf but the last at least half full");
-pub const IN_MEMORY: Claim = ("in-memory", "At most a tenth of the workload waits for the disk");
-pub const NO_WORSE: Claim = ("no-worse", "No query reads more pages than a full scan");
-pub const NO_REPEATS: Claim = ("no-repeats", "The next page of a list repeats no row");
+pub const HALF_FULL: Claim = Claim::new(
+    "half-full",
+    "Splits and deletes leave every leaf but the last at least half full",
+    "A leaf was left less than half full",
+);
+pub const IN_MEMORY: Claim = Claim::new(
+    "in-memory",
+    "At most a tenth of the workload waits for the disk",
+    "More than a tenth of the workload waited for the disk",
+);
+pub const NO_WORSE: Claim =
+    Claim::new("no-worse", "No query reads more pages than a full scan", "A query read more pages than a full scan");
+pub const NO_REPEATS: Claim =
+    Claim::new("no-repeats", "The next page of a list repeats no row", "The next page of a list repeated a row");
 
 impl Store {
     /// The pages on each level of a tree of `HUGE` keys that is as full as this one.

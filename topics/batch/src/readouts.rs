@@ -8,9 +8,18 @@ use explainer::words::{duration, number};
 use explainer::{Check, Readout, Readouts};
 use sim::{Micros, SECOND};
 
-const EXACT: Claim = ("exact", "Every record is in the result exactly once");
-const BALANCED: Claim = ("balanced", "No reducer gets more than twice the average");
-const WORTHWHILE: Claim = ("worthwhile", "The job is no slower than one machine alone");
+const EXACT: Claim = Claim::new(
+    "exact",
+    "Every record is in the result exactly once",
+    "A record is missing from the result, or counted twice",
+);
+const BALANCED: Claim =
+    Claim::new("balanced", "No reducer gets more than twice the average", "A reducer got more than twice the average");
+const WORTHWHILE: Claim = Claim::new(
+    "worthwhile",
+    "The job is no slower than one machine alone",
+    "The job was slower than one machine alone",
+);
 
 fn seconds(key: &'static str, time: Micros, label: &str) -> Readout {
     Readout::number(key, Some(time as f64 / SECOND as f64), u32::from(!time.is_multiple_of(SECOND)), "s", label)

@@ -15,7 +15,11 @@ use std::rc::Rc;
 /// How many partial orders the search for a sequential order may try.
 const MOST_ORDERS: usize = 20_000;
 
-pub const AVAILABLE: Claim = ("available", "Every request to a running replica is answered in time");
+pub const AVAILABLE: Claim = Claim::new(
+    "available",
+    "Every request to a running replica is answered in time",
+    "A running replica did not answer a request in time",
+);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Guarantee {
@@ -35,12 +39,36 @@ impl Guarantee {
 
     pub fn claim(self) -> Claim {
         match self {
-            Linearizable => ("linearizable", "Linearizable: the replicas behave like a single copy"),
-            Sequential => ("sequential", "Sequential: one order of all requests explains every read"),
-            Causal => ("causal", "Causal: no client sees an effect without its cause"),
-            MonotonicReads => ("monotonic-reads", "Monotonic reads: no client’s reads go back in time"),
-            ReadYourWrites => ("read-your-writes", "Read your writes: every client sees its own writes"),
-            Eventual => ("eventual", "Eventual: the replicas agree once the network is whole and quiet"),
+            Linearizable => Claim::new(
+                "linearizable",
+                "Linearizable: the replicas behave like a single copy",
+                "Not linearizable: the replicas did not behave like a single copy",
+            ),
+            Sequential => Claim::new(
+                "sequential",
+                "Sequential: one order of all requests explains every read",
+                "Not sequential: no single order of requests explains every read",
+            ),
+            Causal => Claim::new(
+                "causal",
+                "Causal: no client sees an effect without its cause",
+                "Not causal: a client saw an effect without its cause",
+            ),
+            MonotonicReads => Claim::new(
+                "monotonic-reads",
+                "Monotonic reads: no client’s reads go back in time",
+                "No monotonic reads: a client’s reads went back in time",
+            ),
+            ReadYourWrites => Claim::new(
+                "read-your-writes",
+                "Read your writes: every client sees its own writes",
+                "No “read your writes”: a client missed its own write",
+            ),
+            Eventual => Claim::new(
+                "eventual",
+                "Eventual: the replicas agree once the network is whole and quiet",
+                "Not eventual: the replicas still differ on a whole, quiet network",
+            ),
         }
     }
 
@@ -48,7 +76,7 @@ impl Guarantee {
         match self {
             MonotonicReads => "monotonic reads",
             ReadYourWrites => "read your writes",
-            _ => self.claim().0,
+            _ => self.claim().key,
         }
     }
 

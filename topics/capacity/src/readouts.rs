@@ -104,8 +104,18 @@ impl Readouts for World {
         let mut figures = self.eval.published.iter().zip(&self.eval.hidden);
         let is_compared = figures.any(|(found, hidden)| found.is_some() && !hidden);
         let mut all = vec![
-            Check { key: "dimensions", claim: "Units agree, and every line has a value", verdict: verdict(faults) },
-            Check { key: "plausible", claim: "Every quantity is plausible", verdict: verdict(doubts) },
+            Check {
+                key: "dimensions",
+                claim: "Units agree, and every line has a value",
+                breach: "A line has no value, or its units do not agree",
+                verdict: verdict(faults),
+            },
+            Check {
+                key: "plausible",
+                claim: "Every quantity is plausible",
+                breach: "A quantity is implausible",
+                verdict: verdict(doubts),
+            },
             Check {
                 key: "published",
                 claim: match self.eval.changed {
@@ -115,6 +125,7 @@ impl Readouts for World {
                         "Unchanged results match the published figures; where you changed the numbers, nothing is compared"
                     }
                 },
+                breach: "A result differs from its published figure",
                 verdict: verdict(off),
             },
         ];
@@ -122,6 +133,7 @@ impl Readouts for World {
         all.extend(order.map(|order| Check {
             key: "durable",
             claim: "A copy of the data survives the planned loss",
+            breach: "The planned loss can destroy every copy of some data",
             verdict: verdict(Vec::from_iter(order.danger(&self.eval))),
         }));
         all

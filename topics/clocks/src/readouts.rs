@@ -6,9 +6,15 @@ use crate::world::World;
 use explainer::report::{Claim, Violations};
 use explainer::{Check, Readout, Readouts};
 
-const ORDER: Claim = ("order", "Timestamps agree with “happened before”");
-const KEPT: Claim = ("kept", "No write loses to one that was done before it began");
-const CAUSAL: Claim = ("causal", "Messages are delivered in causal order");
+const ORDER: Claim =
+    Claim::new("order", "Timestamps agree with “happened before”", "Timestamps contradict “happened before”");
+const KEPT: Claim = Claim::new(
+    "kept",
+    "No write loses to one that was done before it began",
+    "A write lost to one that was done before it began",
+);
+const CAUSAL: Claim =
+    Claim::new("causal", "Messages are delivered in causal order", "A message was delivered before its cause");
 
 impl Readouts for World {
     /// A readout that does not apply has no label, so the page does not list it.

@@ -12,11 +12,22 @@ use explainer::report::Claim;
 use explainer::words::{bytes_and_unit, percent_number};
 use explainer::{Check, Readout, Readouts};
 
-const SKIPS: Claim = ("skips", "A query for one value skips at least one row group");
-const FOOTERS: Claim = ("footers", "Footers are at most 5% of the stored bytes");
-const NO_GROWTH: Claim = ("no-growth", "The encoding does not make the column larger");
-const READABLE: Claim = ("readable", "The reader can decode the record");
-const FAITHFUL: Claim = ("faithful", "No value is silently lost or put into the wrong field");
+const SKIPS: Claim = Claim::new(
+    "skips",
+    "A query for one value skips at least one row group",
+    "A query for one value skipped no row group",
+);
+const FOOTERS: Claim =
+    Claim::new("footers", "Footers are at most 5% of the stored bytes", "Footers are more than 5% of the stored bytes");
+const NO_GROWTH: Claim =
+    Claim::new("no-growth", "The encoding does not make the column larger", "The encoding makes the column larger");
+const READABLE: Claim =
+    Claim::new("readable", "The reader can decode the record", "The reader cannot decode the record");
+const FAITHFUL: Claim = Claim::new(
+    "faithful",
+    "No value is silently lost or put into the wrong field",
+    "A value was silently lost or put into the wrong field",
+);
 const MOST_FOOTER_PERCENT: u64 = 5;
 
 fn size(key: &'static str, bytes: u64, label: &str) -> Readout {

@@ -6,11 +6,19 @@ use crate::world::{AT_STRANGER, State, World};
 use explainer::report::Claim;
 use explainer::{Check, Readout, Readouts};
 
-pub const INDEPENDENT: Claim = ("independent", "No file waits for another file’s lost segment");
-pub const NO_OVERFLOW: Claim = ("no-overflow", "The router’s queue never overflows");
-pub const PLAYED: Claim = ("played", "Sound that arrives in time is played");
-pub const PRIVATE: Claim = ("private", "The stranger cannot read the message");
-pub const UNCHANGED: Claim = ("unchanged", "The server accepts no changed message");
+pub const INDEPENDENT: Claim = Claim::new(
+    "independent",
+    "No file waits for another file’s lost segment",
+    "A file waited for another file’s lost segment",
+);
+pub const NO_OVERFLOW: Claim =
+    Claim::new("no-overflow", "The router’s queue never overflows", "The router’s queue overflowed");
+pub const PLAYED: Claim =
+    Claim::new("played", "Sound that arrives in time is played", "Sound arrived in time, but was not played");
+pub const PRIVATE: Claim =
+    Claim::new("private", "The stranger cannot read the message", "The stranger could read the message");
+pub const UNCHANGED: Claim =
+    Claim::new("unchanged", "The server accepts no changed message", "The server accepted a changed message");
 
 impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {

@@ -8,10 +8,10 @@ use crate::world::{Mechanism, World};
 use explainer::report::Claim;
 use explainer::{Check, Readout, Readouts};
 
-pub const ONCE: Claim = ("once", "No page is fetched twice");
-pub const POLITE: Claim = ("polite", "No host gets two requests at once");
-pub const COMPLETE: Claim = ("complete", "No useful page is dropped");
-pub const OBEDIENT: Claim = ("obedient", "No disallowed page is fetched");
+pub const ONCE: Claim = Claim::new("once", "No page is fetched twice", "A page was fetched twice");
+pub const POLITE: Claim = Claim::new("polite", "No host gets two requests at once", "A host got two requests at once");
+pub const COMPLETE: Claim = Claim::new("complete", "No useful page is dropped", "A useful page was dropped");
+pub const OBEDIENT: Claim = Claim::new("obedient", "No disallowed page is fetched", "A disallowed page was fetched");
 
 impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {

@@ -17,11 +17,27 @@ use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
 use std::rc::Rc;
 
-pub const AGREE: Claim = ("agree", "Once all edits have arrived, all replicas read the same");
-pub const EXACT: Claim = ("exact", "Every increment and decrement counts exactly once");
-pub const FLOOR: Claim = ("floor", "The count is never below zero");
-pub const KEPT: Claim = ("kept", "A write is replaced only by a write that has seen it");
-pub const MEANT: Claim = ("meant", "An item is in the set unless a remove has seen all its adds");
+pub const AGREE: Claim = Claim::new(
+    "agree",
+    "Once all edits have arrived, all replicas read the same",
+    "The replicas differ, although all edits have arrived",
+);
+pub const EXACT: Claim = Claim::new(
+    "exact",
+    "Every increment and decrement counts exactly once",
+    "An increment or decrement was lost, or counted twice",
+);
+pub const FLOOR: Claim = Claim::new("floor", "The count is never below zero", "The count fell below zero");
+pub const KEPT: Claim = Claim::new(
+    "kept",
+    "A write is replaced only by a write that has seen it",
+    "A write was replaced by one that had not seen it",
+);
+pub const MEANT: Claim = Claim::new(
+    "meant",
+    "An item is in the set unless a remove has seen all its adds",
+    "The set does not match its adds and removes",
+);
 
 /// What a correct clock shows at the start. No skew is larger, so no clock is negative.
 const CLOCK_AT_START: Micros = 30 * SECOND;

@@ -10,7 +10,7 @@ use explainer::settings::Choice;
 use explainer::words::number;
 use steps::{Moment, Readouts};
 
-pub const SAME: Claim = ("same", "All layouts give the same answer");
+pub const SAME: Claim = Claim::new("same", "All layouts give the same answer", "The layouts gave different answers");
 
 /// The keys of each layout's readouts: cells, jumps, written cells and cost.
 macro_rules! readout_keys {

@@ -10,9 +10,14 @@ use explainer::report::Claim;
 use explainer::words::{bytes, count};
 use steps::{Moment, Readouts};
 
-pub const KEPT: Claim = ("kept", "No edit is overwritten unseen");
-pub const COMPLETE: Claim = ("complete", "A device can download each version that it learns of");
-pub const PRIVATE: Claim = ("private", "No account learns what another has stored");
+pub const KEPT: Claim = Claim::new("kept", "No edit is overwritten unseen", "An edit was overwritten unseen");
+pub const COMPLETE: Claim = Claim::new(
+    "complete",
+    "A device can download each version that it learns of",
+    "A device learnt of a version that it could not download",
+);
+pub const PRIVATE: Claim =
+    Claim::new("private", "No account learns what another has stored", "An account learnt what another had stored");
 
 impl Readouts for Run {
     const CHECKS: &'static [Claim] = &[KEPT, COMPLETE, PRIVATE];

@@ -13,9 +13,17 @@ use explainer::{Check, Knobs, Readout, Seconds, Study, grouped};
 use sim::decimal::fixed;
 use sim::{Micros, SECOND, digest};
 
-pub const LISTED: Claim = ("listed", "Every live node is on all lists by the deadline");
-pub const REMOVED: Claim = ("removed", "Every dead node is off all lists by the deadline");
-pub const ACCURATE: Claim = ("accurate", "No live node is declared dead");
+pub const LISTED: Claim = Claim::new(
+    "listed",
+    "Every live node is on all lists by the deadline",
+    "A live node was missing from a list at the deadline",
+);
+pub const REMOVED: Claim = Claim::new(
+    "removed",
+    "Every dead node is off all lists by the deadline",
+    "A dead node was still on a list at the deadline",
+);
+pub const ACCURATE: Claim = Claim::new("accurate", "No live node is declared dead", "A live node was declared dead");
 
 impl Readouts for Rules {
     fn readouts(world: &World) -> Vec<Readout> {

@@ -61,7 +61,12 @@ impl Readouts for World {
             }
             _ => Verdict::Holds,
         };
-        let check = Check { key: "serial", claim: "The outcome equals that of a serial order", verdict };
+        let check = Check {
+            key: "serial",
+            claim: "The outcome equals that of a serial order",
+            breach: "No serial order has this outcome",
+            verdict,
+        };
         Vec::from_iter((self.settings.show == Show::Schedule && self.case.unjudged.is_none()).then_some(check))
     }
 }

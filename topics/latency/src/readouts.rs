@@ -151,22 +151,32 @@ impl Readouts for World {
             };
             ["line ", &(line + 1).to_string(), ": ", &fault.why, rest].concat()
         });
-        let mut all =
-            vec![Check { key: "read", claim: "Every line of the path is understood", verdict: verdict(fault) }];
+        let mut all = vec![Check {
+            key: "read",
+            claim: "Every line of the path is understood",
+            breach: "A line of the path is not understood",
+            verdict: verdict(fault),
+        }];
         // After a parse error the request is incomplete, so show the remaining checks only if they fail.
         if faults == 0 || fast.is_some() {
             all.push(Check {
                 key: "light",
                 claim: "No step is faster than light in a fibre",
+                breach: "A step is faster than light in a fibre",
                 verdict: verdict(fast.map(|line| [&link(line), " is faster than light"].concat())),
             });
         }
         if let Some(budget) = budget.filter(|_| faults == 0 || missed.is_some()) {
-            let claim = match budget.standing {
-                Standing::TooClose => "It is certain that 99 of 100 requests finish within the budget",
-                Standing::Kept | Standing::Missed => "99 of 100 requests finish within the budget",
+            let (claim, breach) = match budget.standing {
+                Standing::TooClose => (
+                    "It is certain that 99 of 100 requests finish within the budget",
+                    "It is too close to say whether 99 of 100 requests finish within the budget",
+                ),
+                Standing::Kept | Standing::Missed => {
+                    ("99 of 100 requests finish within the budget", "More than 1 of 100 requests miss the budget")
+                }
             };
-            all.push(Check { key: "budget", claim, verdict: verdict(missed) });
+            all.push(Check { key: "budget", claim, breach, verdict: verdict(missed) });
         }
         all
     }

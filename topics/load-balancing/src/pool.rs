@@ -10,8 +10,8 @@ use explainer::words::count;
 use flow::{Distribution, Health, Outcome, Place, Request, RequestKind, Simulation, Station, System};
 use sim::{Micros, SECOND};
 
-pub const SERVED: Claim = ("served", "Every request is served");
-pub const SESSIONS: Claim = ("sessions", "No user loses a session");
+pub const SERVED: Claim = Claim::new("served", "Every request is served", "A request was not served");
+pub const SESSIONS: Claim = Claim::new("sessions", "No user loses a session", "A user lost a session");
 
 /// How many connections the database accepts.
 pub const DATABASE_LIMIT: usize = 100;

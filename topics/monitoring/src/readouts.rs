@@ -10,12 +10,19 @@ use crate::world::World;
 use explainer::report::Claim;
 use explainer::{Check, Readout, Readouts, Simulation, Verdict};
 
-const ACCURATE: Claim = ("accurate", "The reported p99 is within 10% of the true one");
+const ACCURATE: Claim = Claim::new(
+    "accurate",
+    "The reported p99 is within 10% of the true one",
+    "The reported p99 is off by more than 10%",
+);
 const TOLERANCE: f64 = 0.1;
-const NOTICED: Claim = ("noticed", "The last rule fires for every serious incident");
-const QUIET: Claim = ("quiet", "The last rule gives no false alarm");
-const ANSWERED: Claim = ("answered", "The window has enough samples for a rate");
-const TRACED: Claim = ("traced", "The trace of every slow request is kept");
+const NOTICED: Claim =
+    Claim::new("noticed", "The last rule fires for every serious incident", "The last rule missed a serious incident");
+const QUIET: Claim = Claim::new("quiet", "The last rule gives no false alarm", "The last rule gave a false alarm");
+const ANSWERED: Claim =
+    Claim::new("answered", "The window has enough samples for a rate", "The window has too few samples for a rate");
+const TRACED: Claim =
+    Claim::new("traced", "The trace of every slow request is kept", "The trace of a slow request was dropped");
 
 fn whole(key: &'static str, value: impl Into<f64>, unit: &'static str, label: &str) -> Readout {
     Readout::number(key, Some(value.into().round()), 0, unit, label)
@@ -29,10 +36,10 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let settings = &self.settings;
-        let check = |(key, claim): Claim, holds: bool| {
+        let check = |claim: Claim, holds: bool| {
             let verdict =
                 if holds || !self.is_done { Verdict::Holds } else { Verdict::Broken(self.settled(), self.summary()) };
-            Check { key, claim, verdict }
+            claim.judged(verdict)
         };
         match (&*self.experiment, settings.show) {
             (Experiment::Requests(timed), Show::Buckets | Show::Sketch | Show::Hosts) => {

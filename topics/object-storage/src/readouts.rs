@@ -8,9 +8,9 @@ use explainer::Readout;
 use explainer::report::Claim;
 use steps::{Moment, Readouts};
 
-pub const KEPT: Claim = ("kept", "The photo can always be recovered");
-pub const CORRECT: Claim = ("correct", "No download has wrong bytes");
-pub const TOGETHER: Claim = ("together", "No folder is left half renamed");
+pub const KEPT: Claim = Claim::new("kept", "The photo can always be recovered", "The photo could not be recovered");
+pub const CORRECT: Claim = Claim::new("correct", "No download has wrong bytes", "A download had wrong bytes");
+pub const TOGETHER: Claim = Claim::new("together", "No folder is left half renamed", "A folder was left half renamed");
 
 fn megabytes(key: &'static str, value: u32, label: &str) -> Readout {
     Readout::number(key, Some(value.into()), 0, "MB", label)

@@ -7,9 +7,10 @@ use explainer::report::{Claim, Violations};
 use explainer::{Check, Readout, Readouts};
 use sim::{Micros, SECOND};
 
-const RECOVERS: Claim = ("recovers", "The outage is over when the replay ends");
-const ONCE: Claim = ("once", "No top-up is charged twice");
-const KEPT: Claim = ("kept", "The primary has every confirmed write");
+const RECOVERS: Claim =
+    Claim::new("recovers", "The outage is over when the replay ends", "The outage goes on when the replay ends");
+const ONCE: Claim = Claim::new("once", "No top-up is charged twice", "A top-up was charged more than once");
+const KEPT: Claim = Claim::new("kept", "The primary has every confirmed write", "The primary lacks a confirmed write");
 
 /// A second belongs to the outage if more of its requests fail.
 const TOLERATED_PERCENT: f64 = 5.0;

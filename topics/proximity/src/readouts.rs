@@ -7,9 +7,15 @@ use explainer::Readout;
 use explainer::report::Claim;
 use steps::{Moment, Readouts};
 
-pub const COMPLETE: Claim = ("complete", "A search finds every place that a scan finds");
-pub const SELECTIVE: Claim = ("selective", "No search wastes reads on more than half of the places");
-pub const EVEN: Claim = ("even", "No shard holds more than half of the places");
+pub const COMPLETE: Claim =
+    Claim::new("complete", "A search finds every place that a scan finds", "A search missed a place that a scan finds");
+pub const SELECTIVE: Claim = Claim::new(
+    "selective",
+    "No search wastes reads on more than half of the places",
+    "A search wasted reads on more than half of the places",
+);
+pub const EVEN: Claim =
+    Claim::new("even", "No shard holds more than half of the places", "A shard holds more than half of the places");
 
 impl Readouts for Town {
     const CHECKS: &'static [Claim] = &[COMPLETE, SELECTIVE, EVEN];

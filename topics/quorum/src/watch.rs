@@ -7,26 +7,63 @@ use crate::shop::{found, person, price, prices, product};
 use crate::things::names;
 use crate::types::*;
 use crate::world::{World, Written};
+use explainer::report::Claim;
 use explainer::{Check, Verdict};
 use histories::session::{Call, Guarantee, ObservedVersion, Sessions};
 use histories::zones;
 use sim::Micros;
 use std::rc::Rc;
 
-const CLAIMS: &[(&str, &str)] = &[
-    ("overlap", "Every read is answered by a replica that acknowledged the newest write"),
-    ("durable", "No acknowledged write is lost"),
-    ("read-your-writes", "A client sees its own writes, or newer ones by timestamp (read your writes)"),
-    ("monotonic-reads", "A client never sees a version with an older timestamp than before (monotonic reads)"),
-    ("consistent-prefix", "A client that sees a write also sees what was acknowledged before it (consistent prefix)"),
-    ("bounded-staleness", "No read misses a write that was acknowledged longer ago than the staleness bound"),
-    ("strong", "A read sees all writes acknowledged before it, or newer ones by timestamp (strong consistency)"),
-    ("linearizable", "Each key behaves as if there were a single copy of it (linearizable)"),
+const CLAIMS: &[Claim] = &[
+    Claim::new(
+        "overlap",
+        "Every read is answered by a replica that acknowledged the newest write",
+        "A read heard from no replica that acknowledged the newest write",
+    ),
+    Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost"),
+    Claim::new(
+        "read-your-writes",
+        "A client sees its own writes, or newer ones by timestamp (read your writes)",
+        "A client missed its own write, which breaks “read your writes”",
+    ),
+    Claim::new(
+        "monotonic-reads",
+        "A client never sees a version with an older timestamp than before (monotonic reads)",
+        "A client saw an older version than before, which breaks “monotonic reads”",
+    ),
+    Claim::new(
+        "consistent-prefix",
+        "A client that sees a write also sees what was acknowledged before it (consistent prefix)",
+        "A client saw a write but missed an earlier one, which breaks “consistent prefix”",
+    ),
+    Claim::new(
+        "bounded-staleness",
+        "No read misses a write that was acknowledged longer ago than the staleness bound",
+        "A read missed a write that was older than the staleness bound",
+    ),
+    Claim::new(
+        "strong",
+        "A read sees all writes acknowledged before it, or newer ones by timestamp (strong consistency)",
+        "A read missed an acknowledged write, which breaks strong consistency",
+    ),
+    Claim::new(
+        "linearizable",
+        "Each key behaves as if there were a single copy of it (linearizable)",
+        "A key did not behave like a single copy: it is not linearizable",
+    ),
 ];
 /// The further claims of a run that has deletes.
-const CLAIMS_OF_DELETES: &[(&str, &str)] = &[
-    ("stays-deleted", "A deleted price does not return once its tombstone is purged"),
-    ("repair-in-time", "After each delete, a repair is scheduled before its tombstone is purged"),
+const CLAIMS_OF_DELETES: &[Claim] = &[
+    Claim::new(
+        "stays-deleted",
+        "A deleted price does not return once its tombstone is purged",
+        "A deleted price returned after its tombstone was purged",
+    ),
+    Claim::new(
+        "repair-in-time",
+        "After each delete, a repair is scheduled before its tombstone is purged",
+        "No repair is scheduled before a tombstone is purged",
+    ),
 ];
 
 /// An acknowledged write. Some disk must still hold its version, or a newer one that replaced it.
@@ -365,6 +402,6 @@ impl World {
             Some((_, at, why)) => Verdict::Broken(*at, why.clone()),
         };
         let claims = CLAIMS.iter().chain(CLAIMS_OF_DELETES.iter().filter(|_| self.setup.settings.deletes));
-        claims.map(|(key, claim)| Check { key, claim, verdict: verdict(key) }).collect()
+        claims.map(|claim| claim.judged(verdict(claim.key))).collect()
     }
 }

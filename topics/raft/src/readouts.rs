@@ -12,14 +12,35 @@ use histories::zones::Watch;
 use sim::Micros;
 use sim::order::by_time;
 
-pub const ONE_LEADER: Claim = ("one-leader", "Each term has at most one leader");
-pub const LOG_MATCHING: Claim = ("log-matching", "Logs with the same entry are equal up to it");
-pub const COMPLETE: Claim = ("complete", "Every leader has all entries committed before its term");
-pub const SAME_ORDER: Claim = ("same-order", "No two servers commit different entries at one place");
-pub const FRESH_READS: Claim = ("fresh-reads", "Every read returns the latest committed value");
-pub const ONCE: Claim = ("once", "Each value takes effect once");
-const LINEARIZABLE: Claim = ("linearizable", "The clients’ history is linearizable");
-pub const FENCED: Claim = ("fenced", "No former holder of the lock overwrites a later one");
+pub const ONE_LEADER: Claim = Claim::new("one-leader", "Each term has at most one leader", "A term had two leaders");
+pub const LOG_MATCHING: Claim = Claim::new(
+    "log-matching",
+    "Logs with the same entry are equal up to it",
+    "Two logs share an entry, but differ before it",
+);
+pub const COMPLETE: Claim = Claim::new(
+    "complete",
+    "Every leader has all entries committed before its term",
+    "A leader lacked a committed entry",
+);
+pub const SAME_ORDER: Claim = Claim::new(
+    "same-order",
+    "No two servers commit different entries at one place",
+    "Two servers committed different entries at one place",
+);
+pub const FRESH_READS: Claim = Claim::new(
+    "fresh-reads",
+    "Every read returns the latest committed value",
+    "A read missed the latest committed value",
+);
+pub const ONCE: Claim = Claim::new("once", "Each value takes effect once", "A value took effect twice");
+const LINEARIZABLE: Claim =
+    Claim::new("linearizable", "The clients’ history is linearizable", "The clients’ history is not linearizable");
+pub const FENCED: Claim = Claim::new(
+    "fenced",
+    "No former holder of the lock overwrites a later one",
+    "A former holder of the lock overwrote a later one",
+);
 
 impl Readouts for Rules {
     fn readouts(world: &World) -> Vec<Readout> {

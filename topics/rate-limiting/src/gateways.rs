@@ -11,9 +11,13 @@ use sim::time::label;
 use sim::{CowVec, MS, Micros, SECOND};
 use std::collections::VecDeque;
 
-pub const LIMIT: Claim =
-    ("limit", "No stretch as long as the window lets more pass than the limit, plus a full bucket");
-pub const FAIR: Claim = ("fair", "A user who keeps to the limit is never refused");
+pub const LIMIT: Claim = Claim::new(
+    "limit",
+    "No stretch as long as the window lets more pass than the limit, plus a full bucket",
+    "More requests passed in one window’s time than the limit allows",
+);
+pub const FAIR: Claim =
+    Claim::new("fair", "A user who keeps to the limit is never refused", "A user who kept to the limit was refused");
 
 /// The backend service that the gateways protect. Lower gate numbers are the gateways.
 pub const SERVICE: Place = Place::Gate(MOST_GATEWAYS);

@@ -8,9 +8,11 @@ use explainer::Readout;
 use explainer::report::Claim;
 use steps::{Moment, Readouts};
 
-pub const PROMPT: Claim = ("prompt", "No request waits longer than 10 ms");
-pub const DURABLE: Claim = ("durable", "No confirmed write is lost");
-pub const EXCLUSIVE: Claim = ("exclusive", "At most one client acts as the lock’s holder");
+pub const PROMPT: Claim =
+    Claim::new("prompt", "No request waits longer than 10 ms", "A request waited longer than 10 ms");
+pub const DURABLE: Claim = Claim::new("durable", "No confirmed write is lost", "A confirmed write was lost");
+pub const EXCLUSIVE: Claim =
+    Claim::new("exclusive", "At most one client acts as the lock’s holder", "Two clients acted as the lock’s holder");
 
 impl Readouts for Lab {
     const CHECKS: &'static [Claim] = &[PROMPT, DURABLE, EXCLUSIVE];

@@ -11,10 +11,13 @@ use explainer::report::Claim;
 use explainer::{Check, Readout};
 use sim::{MS, Micros};
 
-pub const DURABLE: Claim = ("durable", "No acknowledged write is lost");
-pub const ONE_LEADER: Claim = ("one-leader", "There is one leader at a time");
-pub const OWN_WRITES: Claim = ("own-writes", "A client reads its own writes");
-pub const MONOTONIC: Claim = ("monotonic", "A client’s reads never go back in time");
+pub const DURABLE: Claim = Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost");
+pub const ONE_LEADER: Claim =
+    Claim::new("one-leader", "There is one leader at a time", "There were two leaders at once");
+pub const OWN_WRITES: Claim =
+    Claim::new("own-writes", "A client reads its own writes", "A client’s read missed its own write");
+pub const MONOTONIC: Claim =
+    Claim::new("monotonic", "A client’s reads never go back in time", "A client’s reads went back in time");
 
 impl Readouts for Rules {
     fn readouts(world: &World) -> Vec<Readout> {

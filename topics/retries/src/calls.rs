@@ -10,7 +10,7 @@ use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, Station, Sy
 use sim::{CowVec, MS, Micros, SECOND, decimal};
 use std::collections::VecDeque;
 
-pub const ONCE: Claim = ("once", "No request takes effect twice");
+pub const ONCE: Claim = Claim::new("once", "No request takes effect twice", "A request took effect twice");
 
 pub const BREAKER: Place = Place::Gate(0);
 const LONGEST_WAIT: Micros = 10 * SECOND;

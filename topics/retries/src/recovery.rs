@@ -6,7 +6,11 @@ use flow::{System, TICK};
 use sim::time::label;
 use sim::{Micros, SECOND};
 
-pub const RECOVERS: Claim = ("recovers", "The system recovers by itself within 10 s after a fault ends");
+pub const RECOVERS: Claim = Claim::new(
+    "recovers",
+    "The system recovers by itself within 10 s after a fault ends",
+    "The system had not recovered 10 s after the fault ended",
+);
 const RECOVERY_TIME: Micros = 10 * SECOND;
 
 #[derive(Clone, Copy, Default, Hash)]

@@ -1,7 +1,14 @@
 //! The readouts and checks.
 
 use crate::world::World;
+use explainer::report::Claim;
 use explainer::{Check, Readout, Readouts, Verdict};
+
+const CAPACITY: Claim = Claim::new("capacity", "No part is overloaded", "A part is overloaded");
+const AVAILABLE: Claim =
+    Claim::new("available", "Every request finds a running machine", "Some requests find no running machine");
+const SESSIONS: Claim =
+    Claim::new("sessions", "The crash of a web server logs nobody out", "The crash of a web server logged users out");
 
 impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {
@@ -31,20 +38,14 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let since = self.events.last().map_or(0, |event| event.at);
-        let check = |key, claim, why: Option<String>| Check {
-            key,
-            claim,
-            verdict: why.map_or(Verdict::Holds, |why| Verdict::Broken(since, why)),
+        let check = |claim: Claim, why: Option<String>| {
+            claim.judged(why.map_or(Verdict::Holds, |why| Verdict::Broken(since, why)))
         };
         let lost = || "The crashed web server had the only copy of its users’ sessions.".into();
         vec![
-            check("capacity", "No part is overloaded", self.overload()),
-            check(
-                "available",
-                "Every request finds a running machine",
-                (self.unreachable() > 0.0).then(|| self.status_sentence()),
-            ),
-            check("sessions", "The crash of a web server logs nobody out", (self.logged_out() > 0.0).then(lost)),
+            check(CAPACITY, self.overload()),
+            check(AVAILABLE, (self.unreachable() > 0.0).then(|| self.status_sentence())),
+            check(SESSIONS, (self.logged_out() > 0.0).then(lost)),
         ]
     }
 }

@@ -9,10 +9,13 @@ use explainer::report::Claim;
 use explainer::{Check, Readout, Readouts};
 use sim::quantile;
 
-pub const ANSWERED: Claim = ("answered", "No request fails");
-pub const LISTED: Claim = ("listed", "No running instance is taken off the list");
-pub const CONTAINED: Claim = ("contained", "Trouble in Photos never stops an order");
-pub const ENCRYPTED: Claim = ("encrypted", "Requests are encrypted on every network");
+pub const ANSWERED: Claim = Claim::new("answered", "No request fails", "A request failed");
+pub const LISTED: Claim =
+    Claim::new("listed", "No running instance is taken off the list", "A running instance was taken off the list");
+pub const CONTAINED: Claim =
+    Claim::new("contained", "Trouble in Photos never stops an order", "Trouble in Photos stopped an order");
+pub const ENCRYPTED: Claim =
+    Claim::new("encrypted", "Requests are encrypted on every network", "A request crossed a network unencrypted");
 
 impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {

@@ -12,8 +12,13 @@ use explainer::report::Claim;
 use explainer::{Check, Readout, Readouts, Seconds, Verdict};
 use sim::{MS, Micros};
 
-const BATCH: Claim = ("batch", "The final counts equal a batch job’s");
-const ONCE: Claim = ("once", "In the end, the workers have counted each view exactly once");
+const BATCH: Claim =
+    Claim::new("batch", "The final counts equal a batch job’s", "The final counts differ from a batch job’s");
+const ONCE: Claim = Claim::new(
+    "once",
+    "In the end, the workers have counted each view exactly once",
+    "The workers missed a view, or counted it twice",
+);
 
 fn total(key: &'static str, counts: impl IntoIterator<Item = u32>, label: &str) -> Readout {
     Readout::count(key, counts.into_iter().sum::<u32>() as usize, label)
@@ -34,7 +39,6 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        let check = |(key, claim): Claim, verdict| Check { key, claim, verdict };
         let at_end = |place: &str, found: &[u32], wanted: &[u32]| {
             if !self.job.is_done() || found == wanted {
                 return Verdict::Holds;
@@ -47,11 +51,11 @@ impl Readouts for World {
             Verdict::Broken(self.stepped, why)
         };
         match &self.job {
-            Job::Windows(run) => vec![check(BATCH, window_verdict(run))],
-            Job::Storage(it) => vec![check(BATCH, at_end("on the page", &[it.shown_total()], &[it.true_total()]))],
+            Job::Windows(run) => vec![BATCH.judged(window_verdict(run))],
+            Job::Storage(it) => vec![BATCH.judged(at_end("on the page", &[it.shown_total()], &[it.true_total()]))],
             Job::Workers(flow) => vec![
-                check(BATCH, at_end("in the database", &flow.database, &flow.batch())),
-                check(ONCE, at_end("of the workers", &flow.counts, &flow.batch())),
+                BATCH.judged(at_end("in the database", &flow.database, &flow.batch())),
+                ONCE.judged(at_end("of the workers", &flow.counts, &flow.batch())),
             ],
         }
     }

@@ -4,7 +4,8 @@ use crate::world::World;
 use explainer::report::Claim;
 use explainer::{Check, Readout, Readouts};
 
-pub const AVAILABLE: Claim = ("available", "At least one server is always running");
+pub const AVAILABLE: Claim =
+    Claim::new("available", "At least one server is always running", "All servers were down at once");
 
 impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {

@@ -9,8 +9,8 @@ use explainer::words::number;
 use explainer::{Check, Readout, Readouts};
 use sim::{Micros, SECOND};
 
-const SMOOTH: Claim = ("smooth", "The picture never stalls");
-const QUICK: Claim = ("quick", "The film starts within 3 s");
+const SMOOTH: Claim = Claim::new("smooth", "The picture never stalls", "The picture stalled");
+const QUICK: Claim = Claim::new("quick", "The film starts within 3 s", "The film took more than 3 s to start");
 const QUICK_START: Micros = 3 * SECOND;
 
 pub fn dollars(amount: u32) -> String {

@@ -5,11 +5,21 @@ use crate::model::{GoalResult, Metric, Standing, WHOLE};
 use explainer::Check;
 use explainer::report::{Claim, Violations};
 
-const CAPACITY: Claim = ("capacity", "It keeps up with the load, as fast as its goals ask");
-const ANSWERED: Claim = ("answered", "No more requests fail than its goals allow");
-const FRESH: Claim = ("fresh", "No more reads are stale than its goals allow");
-const DURABLE: Claim = ("durable", "No more writes are lost, doubled or overwritten than its goals allow");
-const AFFORDABLE: Claim = ("affordable", "It stays within its budget");
+const CAPACITY: Claim = Claim::new(
+    "capacity",
+    "It keeps up with the load, as fast as its goals ask",
+    "It is slower under this load than its goals allow",
+);
+const ANSWERED: Claim =
+    Claim::new("answered", "No more requests fail than its goals allow", "More requests fail than its goals allow");
+const FRESH: Claim =
+    Claim::new("fresh", "No more reads are stale than its goals allow", "More reads are stale than its goals allow");
+const DURABLE: Claim = Claim::new(
+    "durable",
+    "No more writes are lost, doubled or overwritten than its goals allow",
+    "More writes are lost, doubled or overwritten than its goals allow",
+);
+const AFFORDABLE: Claim = Claim::new("affordable", "It stays within its budget", "It costs more than its budget");
 
 fn claim(metric: Metric) -> Claim {
     match metric {
@@ -41,9 +51,9 @@ impl Run {
         let claims = [CAPACITY, ANSWERED, FRESH, DURABLE].into_iter().chain(budget);
         let worded = |it: Claim| match it {
             _ if goals.iter().any(|result| claim(result.goal.metric) == it) => it,
-            ANSWERED => (it.0, "Not judged: no goal limits failed requests"),
-            FRESH => (it.0, "Not judged: no goal limits stale reads"),
-            DURABLE => (it.0, "Not judged: no goal limits lost writes"),
+            ANSWERED => Claim { promise: "Not judged: no goal limits failed requests", ..it },
+            FRESH => Claim { promise: "Not judged: no goal limits stale reads", ..it },
+            DURABLE => Claim { promise: "Not judged: no goal limits lost writes", ..it },
             _ => it,
         };
         violations.checks(&Vec::from_iter(claims.filter(|it| !(violations.holds(*it) && is_open(*it))).map(worded)))

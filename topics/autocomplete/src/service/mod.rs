@@ -19,10 +19,17 @@ use std::ops::Deref;
 use std::rc::Rc;
 use steps::{Simulation, Step, Story, Touch};
 
-pub const QUICK: Claim = ("quick", "A keystroke visits at most 100 nodes");
-pub const FRESH: Claim = ("fresh", "A trend is suggested from its second day on");
-pub const EVEN: Claim = ("even", "No shard gets more than 1.5 times an even share of the keystrokes");
-pub const IN_ORDER: Claim = ("in-order", "An old answer never replaces a newer one");
+pub const QUICK: Claim =
+    Claim::new("quick", "A keystroke visits at most 100 nodes", "A keystroke visited more than 100 nodes");
+pub const FRESH: Claim =
+    Claim::new("fresh", "A trend is suggested from its second day on", "A trend was not suggested after its first day");
+pub const EVEN: Claim = Claim::new(
+    "even",
+    "No shard gets more than 1.5 times an even share of the keystrokes",
+    "A shard got more than 1.5 times an even share of the keystrokes",
+);
+pub const IN_ORDER: Claim =
+    Claim::new("in-order", "An old answer never replaces a newer one", "An old answer replaced a newer one");
 /// The most characters in a query and in the search box.
 pub const LONGEST_TEXT: usize = 60;
 

@@ -8,6 +8,7 @@ use crate::types::*;
 use crate::wording::{rate_decimals, rounded_time, share_readout, time_readout};
 use crate::world::World;
 use draw::chart::Chart;
+use explainer::report::Claim;
 use explainer::words::{count, entries, milliseconds_number, percent_number};
 use explainer::{Check, Readout, Readouts, Verdict, grouped};
 use sim::cow_vec::CowVec;
@@ -17,12 +18,20 @@ use sim::{MS, Micros, SECOND, decimal, quantile};
 /// would slow down every frame.
 const PERCENTILE_READS: usize = 10_000;
 
-const CLAIMS: &[(&str, &str)] = &[
-    ("bounded", "No entry stays stale for longer than the bound"),
-    ("durable", "No acknowledged write is lost"),
-    ("capacity", "No cache holds more than its capacity"),
-    ("single", "No key is loaded more than once at a time"),
-    ("ryw", "A client reads the value that it wrote, or a newer one (read your writes)"),
+const CLAIMS: &[Claim] = &[
+    Claim::new(
+        "bounded",
+        "No entry stays stale for longer than the bound",
+        "An entry stayed stale for longer than the bound",
+    ),
+    Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost"),
+    Claim::new("capacity", "No cache holds more than its capacity", "A cache held more than its capacity"),
+    Claim::new("single", "No key is loaded more than once at a time", "A key was loaded several times at once"),
+    Claim::new(
+        "ryw",
+        "A client reads the value that it wrote, or a newer one (read your writes)",
+        "A client read an older value than it had written",
+    ),
 ];
 
 impl Readouts for World {
@@ -170,7 +179,7 @@ impl Readouts for World {
             None => Verdict::Holds,
             Some((_, at, why)) => Verdict::Broken(*at, why.clone()),
         };
-        CLAIMS.iter().map(|(key, claim)| Check { key, claim, verdict: verdict(key) }).collect()
+        CLAIMS.iter().map(|claim| claim.judged(verdict(claim.key))).collect()
     }
 
     fn charts(&self) -> Vec<Chart> {

@@ -84,7 +84,7 @@ pub fn draw_choice(sketch: &mut Sketch, world: &World, mut heading: Area, with_c
     let consistency =
         with_consistency.then(|| (Guarantee::Linearizable.name(), verdict(world, Guarantee::Linearizable)));
     let availability = if world.violations.holds(AVAILABLE) { Verdict::Holds } else { Verdict::Broken };
-    for (name, verdict) in consistency.into_iter().chain([(AVAILABLE.0, availability)]) {
+    for (name, verdict) in consistency.into_iter().chain([(AVAILABLE.key, availability)]) {
         let text = Text::new(name).small();
         let badge = heading.right_part(ICON * sketch.em + sketch.width_of(&text) + sketch.space.small);
         heading.w -= badge.w + sketch.space.small;

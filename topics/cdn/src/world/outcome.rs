@@ -8,9 +8,18 @@ use explainer::report::Claim;
 use explainer::words::{capitalised, count, milliseconds};
 use sim::Micros;
 
-pub const OWN: Claim = ("own", "Nobody gets a page that was made for somebody else");
-pub const CURRENT: Claim = ("current", "Nobody gets an old version after a deploy");
-pub const LOAD: Claim = ("load", "The origin never works on more than 30 requests at once");
+pub const OWN: Claim = Claim::new(
+    "own",
+    "Nobody gets a page that was made for somebody else",
+    "Somebody got a page that was made for somebody else",
+);
+pub const CURRENT: Claim =
+    Claim::new("current", "Nobody gets an old version after a deploy", "Somebody got an old version after a deploy");
+pub const LOAD: Claim = Claim::new(
+    "load",
+    "The origin never works on more than 30 requests at once",
+    "The origin worked on more than 30 requests at once",
+);
 const MOST_AT_ORIGIN: u32 = 30;
 /// How many trips are kept, apart from each user's last.
 const RECENT_TRIPS: usize = 4;

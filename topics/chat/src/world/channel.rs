@@ -8,7 +8,8 @@ use explainer::report::Claim;
 use explainer::words::{count, seconds, within};
 use sim::{Micros, Queue, SECOND};
 
-pub const PROMPT: Claim = ("prompt", "Every reader has each comment within 2 s");
+pub const PROMPT: Claim =
+    Claim::new("prompt", "Every reader has each comment within 2 s", "A comment took more than 2 s to reach a reader");
 pub const DEADLINE: Micros = 2 * SECOND;
 pub const SERVERS: usize = 4;
 /// The assumed number of inboxes that the store writes to in a second.

@@ -8,8 +8,16 @@ use explainer::report::Claim;
 use explainer::words::{count, seconds, within};
 use sim::{MS, Micros, Queue, SECOND};
 
-pub const STEADY: Claim = ("steady", "B is never shown as offline for a gap of less than 2 s");
-pub const FRESH: Claim = ("fresh", "B is not shown as online after 5 s without a signal");
+pub const STEADY: Claim = Claim::new(
+    "steady",
+    "B is never shown as offline for a gap of less than 2 s",
+    "B was shown as offline for a gap of less than 2 s",
+);
+pub const FRESH: Claim = Claim::new(
+    "fresh",
+    "B is not shown as online after 5 s without a signal",
+    "B was still shown as online after 5 s without a signal",
+);
 const SHORT_GAP: Micros = 2 * SECOND;
 const LONG_GAP: Micros = 5 * SECOND;
 /// B's phone, as in a conversation.

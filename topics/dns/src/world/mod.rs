@@ -20,9 +20,18 @@ use sim::random::{Stream, stream};
 use sim::{Micros, SECOND};
 use std::rc::Rc;
 
-pub const CURRENT: Claim = ("current", "One TTL after a move, no resolver gives the old address");
-pub const RESOLVES: Claim = ("resolves", "A name that has an address always resolves");
-pub const ALIVE: Claim = ("alive", "No resolver sends clients to a server that is down");
+pub const CURRENT: Claim = Claim::new(
+    "current",
+    "One TTL after a move, no resolver gives the old address",
+    "A resolver still gave the old address one TTL after a move",
+);
+pub const RESOLVES: Claim =
+    Claim::new("resolves", "A name that has an address always resolves", "A name with an address did not resolve");
+pub const ALIVE: Claim = Claim::new(
+    "alive",
+    "No resolver sends clients to a server that is down",
+    "A resolver sent clients to a server that was down",
+);
 
 /// The resolvers' clock when the run begins, in seconds. They have filled their caches before.
 const EPOCH: u32 = 100_000;

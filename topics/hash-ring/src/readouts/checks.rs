@@ -1,18 +1,27 @@
 //! The checks: what must hold after each change.
 
 use crate::world::{Cause, NONE, State, World, plural};
+use explainer::report::Claim;
 use explainer::{Check, Verdict, grouped};
 use sim::Micros;
 use std::rc::Rc;
 
-const CLAIMS: &[(&str, &str)] = &[
-    ("one-owner", "Every key has an owner"),
-    ("join-only", "When a server joins, keys move only to this server"),
-    ("leave-only", "When a server leaves, only its own keys move"),
-    ("distinct", "Replicas of a key are on different servers"),
-    ("kept", "No key is lost"),
-    ("bounded", "No server is above the bound on load"),
-    ("capacity", "No server is above its capacity"),
+const CLAIMS: &[Claim] = &[
+    Claim::new("one-owner", "Every key has an owner", "A key had no owner"),
+    Claim::new(
+        "join-only",
+        "When a server joins, keys move only to this server",
+        "A server joined, and keys moved between the others",
+    ),
+    Claim::new(
+        "leave-only",
+        "When a server leaves, only its own keys move",
+        "A server left, and other servers’ keys moved",
+    ),
+    Claim::new("distinct", "Replicas of a key are on different servers", "Two replicas of a key were on one server"),
+    Claim::new("kept", "No key is lost", "A key was lost"),
+    Claim::new("bounded", "No server is above the bound on load", "A server was above the bound on load"),
+    Claim::new("capacity", "No server is above its capacity", "A server was above its capacity"),
 ];
 
 impl World {
@@ -28,8 +37,8 @@ impl World {
             None => Verdict::Holds,
             Some((_, (at, why))) => Verdict::Broken(*at, why.clone()),
         };
-        let all = CLAIMS.iter().filter(|(key, _)| shown(key));
-        all.map(|(key, claim)| Check { key, claim, verdict: verdict(key) }).collect()
+        let all = CLAIMS.iter().filter(|claim| shown(claim.key));
+        all.map(|claim| claim.judged(verdict(claim.key))).collect()
     }
 
     /// Records that the invariant check `key` has failed. Only the first failure's time and reason are kept.

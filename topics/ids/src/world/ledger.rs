@@ -5,10 +5,18 @@ use explainer::report::Claim;
 use sim::{MS, Micros};
 use std::collections::BTreeMap;
 
-pub const UNIQUE: Claim = ("unique", "No two ids are equal");
-pub const ORDERED: Claim = ("ordered", "An id is never smaller than one from an earlier millisecond");
-pub const GROWING: Claim = ("growing", "An id is never smaller than the same machine’s last one");
-pub const ANSWERED: Claim = ("answered", "No request is refused");
+pub const UNIQUE: Claim = Claim::new("unique", "No two ids are equal", "Two ids are equal");
+pub const ORDERED: Claim = Claim::new(
+    "ordered",
+    "An id is never smaller than one from an earlier millisecond",
+    "An id is smaller than one from an earlier millisecond",
+);
+pub const GROWING: Claim = Claim::new(
+    "growing",
+    "An id is never smaller than the same machine’s last one",
+    "An id is smaller than the same machine’s last one",
+);
+pub const ANSWERED: Claim = Claim::new("answered", "No request is refused", "A request was refused");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Failure {

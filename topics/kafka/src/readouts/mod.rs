@@ -8,6 +8,7 @@ use crate::traffic::Overload;
 use crate::types::{Consumer, Holder, Phase};
 use crate::world::World;
 use draw::chart::Chart;
+use explainer::report::Claim;
 use explainer::words::{count, whole_percent};
 use explainer::{Check, Readout, Readouts, Verdict, grouped};
 use sim::{Micros, SECOND, decimal, quantile};
@@ -15,13 +16,29 @@ use std::rc::Rc;
 
 /// Delay statistics cover this many of the most recent records.
 const WINDOW: usize = 10_000;
-const CLAIMS: &[(&str, &str)] = &[
-    ("one-owner", "No partition has two owners in one generation or epoch"),
-    ("processed", "Every record is processed at least once"),
-    ("acked", "No acknowledged record is lost"),
-    ("order", "Records with the same key are processed and retried in order"),
-    ("commits", "A committed offset never goes back, unless the log is truncated"),
-    ("least-moves", "A sticky assignor moves no more partitions than it must"),
+const CLAIMS: &[Claim] = &[
+    Claim::new(
+        "one-owner",
+        "No partition has two owners in one generation or epoch",
+        "A partition had two owners in one generation or epoch",
+    ),
+    Claim::new("processed", "Every record is processed at least once", "A record was never processed"),
+    Claim::new("acked", "No acknowledged record is lost", "An acknowledged record was lost"),
+    Claim::new(
+        "order",
+        "Records with the same key are processed and retried in order",
+        "Records with the same key were handled out of order",
+    ),
+    Claim::new(
+        "commits",
+        "A committed offset never goes back, unless the log is truncated",
+        "A committed offset went back",
+    ),
+    Claim::new(
+        "least-moves",
+        "A sticky assignor moves no more partitions than it must",
+        "A sticky assignor moved more partitions than it had to",
+    ),
 ];
 
 impl Readouts for World {
@@ -203,13 +220,13 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let mut checks = Vec::new();
-        for (key, claim) in CLAIMS {
-            if *key == "least-moves" && !self.is_sticky() {
+        for claim in CLAIMS {
+            if claim.key == "least-moves" && !self.is_sticky() {
                 continue;
             }
-            let broken = self.watch.broken.iter().find(|(known, ..)| known == key);
+            let broken = self.watch.broken.iter().find(|(known, ..)| *known == claim.key);
             let verdict = broken.map_or(Verdict::Holds, |(_, at, why)| Verdict::Broken(*at, self.with_names(why)));
-            checks.push(Check { key, claim, verdict });
+            checks.push(claim.judged(verdict));
         }
         checks
     }

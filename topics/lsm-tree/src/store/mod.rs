@@ -17,9 +17,11 @@ use storage::lsm::{Compaction, Entry, Lookup, Lsm, Scan};
 use storage::workload::{OwnOperations, Workload};
 use work::BATCH;
 
-pub const LATEST: Claim = ("latest", "Every read returns the latest write");
-pub const ROOM: Claim = ("room", "The disk has room for every write and compaction");
-pub const FEW_TABLES: Claim = ("few-tables", "A get asks at most 20 tables");
+pub const LATEST: Claim = Claim::new("latest", "Every read returns the latest write", "A read missed the latest write");
+pub const ROOM: Claim =
+    Claim::new("room", "The disk has room for every write and compaction", "The disk ran out of room");
+pub const FEW_TABLES: Claim =
+    Claim::new("few-tables", "A get asks at most 20 tables", "A get asked more than 20 tables");
 const MOST_TABLES_ASKED: usize = 20;
 
 #[derive(Clone)]

@@ -20,10 +20,16 @@ use unique_ids::Snowflake;
 use sim::{CowVec, MS, Micros, SECOND};
 use std::rc::Rc;
 
-pub const EQUAL: Claim = ("equal", "Whenever the queue is empty, every feed equals the plain query");
-pub const FRESH: Claim = ("fresh", "No copy takes longer than 5 s");
-pub const OWN: Claim = ("own", "The reader sees their own post at once");
-pub const ONCE: Claim = ("once", "Paging repeats no post, and skips none");
+pub const EQUAL: Claim = Claim::new(
+    "equal",
+    "Whenever the queue is empty, every feed equals the plain query",
+    "A feed differed from the plain query, with an empty queue",
+);
+pub const FRESH: Claim = Claim::new("fresh", "No copy takes longer than 5 s", "A copy took longer than 5 s");
+pub const OWN: Claim =
+    Claim::new("own", "The reader sees their own post at once", "The reader did not see their own post at once");
+pub const ONCE: Claim =
+    Claim::new("once", "Paging repeats no post, and skips none", "Paging repeated or skipped a post");
 
 /// The posts on a page of the feed.
 pub const PAGE: usize = 4;

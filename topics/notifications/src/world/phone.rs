@@ -7,9 +7,11 @@ use explainer::report::Claim;
 use explainer::words::count;
 use sim::{Micros, SECOND};
 
-pub const PROMPT: Claim = ("prompt", "No login code takes longer than 30 s");
-pub const ONCE: Claim = ("once", "Nobody sees a message twice");
-pub const WANTED: Claim = ("wanted", "No offer is sent after an opt-out");
+pub const PROMPT: Claim =
+    Claim::new("prompt", "No login code takes longer than 30 s", "A login code took longer than 30 s");
+pub const ONCE: Claim = Claim::new("once", "Nobody sees a message twice", "Somebody saw a message twice");
+pub const WANTED: Claim =
+    Claim::new("wanted", "No offer is sent after an opt-out", "An offer was sent after an opt-out");
 
 pub const CODE_DEADLINE: Micros = 30 * SECOND;
 

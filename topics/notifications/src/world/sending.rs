@@ -7,7 +7,8 @@ use explainer::Tone;
 use explainer::report::Claim;
 use sim::{Micros, SECOND};
 
-pub const KEPT: Claim = ("kept", "No message is given up before it is sent");
+pub const KEPT: Claim =
+    Claim::new("kept", "No message is given up before it is sent", "A message was given up before it was sent");
 
 /// How long a worker waits for an answer that does not come.
 pub const TIMEOUT: Micros = 10 * SECOND;

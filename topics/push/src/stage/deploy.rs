@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// The time of the deploy with which every run begins.
 pub const FIRST: Ms = 1_000;
 pub const SERVER: Subject = Subject { kind: "server", id: 1 };
-const ACCEPTED: Claim = ("accepted", "The new server refuses no client");
+const ACCEPTED: Claim = Claim::new("accepted", "The new server refuses no client", "The new server refused a client");
 
 pub struct Deploy {
     settings: Settings,

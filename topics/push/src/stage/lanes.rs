@@ -11,9 +11,9 @@ use explainer::{Check, Event, Offer, Readout, Tone, View};
 use sketch::Sketch;
 use std::rc::Rc;
 
-const COMPLETE: Claim = ("complete", "No event is missed");
-const ONCE: Claim = ("once", "No event arrives twice");
-const OPEN: Claim = ("open", "The proxy closes no connection");
+const COMPLETE: Claim = Claim::new("complete", "No event is missed", "An event was missed");
+const ONCE: Claim = Claim::new("once", "No event arrives twice", "An event arrived twice");
+const OPEN: Claim = Claim::new("open", "The proxy closes no connection", "The proxy closed a connection");
 
 pub struct Lanes {
     pub settings: Settings,

@@ -12,7 +12,11 @@ use sketch::Sketch;
 use std::ops::Range;
 use std::rc::Rc;
 
-const RELAYED: Claim = ("relayed", "Every message reaches the clients of both servers");
+const RELAYED: Claim = Claim::new(
+    "relayed",
+    "Every message reaches the clients of both servers",
+    "A message did not reach the clients of both servers",
+);
 const FIRST_MESSAGE: Ms = 500;
 const OFFERED_OUTAGE: Ms = 5_000;
 const LONGEST_OUTAGE: Ms = 60_000;

@@ -16,7 +16,11 @@ pub const BUSY: u8 = 8;
 pub const SLOW_CALL: Ms = 4_000;
 const WORK: Ms = 200;
 const MEAN_GAP: Ms = 700;
-const UNSTALLED: Claim = ("unstalled", "No message waits for another connection’s slow call");
+const UNSTALLED: Claim = Claim::new(
+    "unstalled",
+    "No message waits for another connection’s slow call",
+    "A message waited for another connection’s slow call",
+);
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Kind {

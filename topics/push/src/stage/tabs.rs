@@ -10,7 +10,7 @@ use explainer::{Check, Event, Offer, Readout, Tone, View};
 use sketch::Sketch;
 use std::rc::Rc;
 
-const LOADS: Claim = ("loads", "No tab waits for a connection");
+const LOADS: Claim = Claim::new("loads", "No tab waits for a connection", "A tab waited for a connection");
 const TAB_GAP: Ms = 1_000;
 
 #[derive(Clone, Copy)]

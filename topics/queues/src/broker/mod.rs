@@ -15,9 +15,18 @@ use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, Station, Sy
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
 
-pub const PROCESSED: Claim = ("processed", "Every accepted message is processed, waiting, or in the dead-letter queue");
-pub const ONCE: Claim = ("once", "Where that is promised, no message takes effect twice");
-pub const ORDER: Claim = ("order", "Where that is promised, each user’s messages take effect in order");
+pub const PROCESSED: Claim = Claim::new(
+    "processed",
+    "Every accepted message is processed, waiting, or in the dead-letter queue",
+    "An accepted message was lost",
+);
+pub const ONCE: Claim =
+    Claim::new("once", "Where that is promised, no message takes effect twice", "A message took effect twice");
+pub const ORDER: Claim = Claim::new(
+    "order",
+    "Where that is promised, each user’s messages take effect in order",
+    "A user’s messages took effect out of order",
+);
 
 /// The lowest gate numbers are the subscribers' queues.
 pub const DEAD_LETTERS: Place = Place::Gate(3);

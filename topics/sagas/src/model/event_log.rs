@@ -3,9 +3,13 @@
 use super::{Breach, Downtime};
 use explainer::report::Claim;
 
-pub const FRESH: Claim = ("fresh", "A query shows every earlier write");
-pub const FAITHFUL: Claim = ("faithful", "The read model equals the events it has applied");
-pub const COVERED: Claim = ("covered", "The account is never overdrawn");
+pub const FRESH: Claim = Claim::new("fresh", "A query shows every earlier write", "A query missed an earlier write");
+pub const FAITHFUL: Claim = Claim::new(
+    "faithful",
+    "The read model equals the events it has applied",
+    "The read model differs from the events it has applied",
+);
+pub const COVERED: Claim = Claim::new("covered", "The account is never overdrawn", "The account was overdrawn");
 
 /// The commands that arrive by themselves, in dollars.
 const COMMANDS: [i32; 10] = [50, 30, -20, 40, -60, 20, 50, -30, 10, -40];

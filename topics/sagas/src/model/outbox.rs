@@ -4,9 +4,9 @@ use super::tables::{Reader, State, Tables};
 use super::{Arrivals, Breach, Downtime};
 use explainer::report::Claim;
 
-pub const KEPT: Claim = ("kept", "No event is lost");
-pub const REAL: Claim = ("real", "Every event has a committed order");
-pub const ONCE: Claim = ("once", "No order is shipped twice");
+pub const KEPT: Claim = Claim::new("kept", "No event is lost", "An event was lost");
+pub const REAL: Claim = Claim::new("real", "Every event has a committed order", "An event has no committed order");
+pub const ONCE: Claim = Claim::new("once", "No order is shipped twice", "An order was shipped twice");
 
 /// The beats for which a slow transaction stays open.
 const SLOW_BEATS: u8 = 8;

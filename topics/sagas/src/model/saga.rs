@@ -4,9 +4,13 @@ use super::books::{Book, Line, Outcome, PRICE, Repeat, Service};
 use super::{Arrivals, Breach, Downtime};
 use explainer::report::Claim;
 
-pub const ENDS: Claim = ("ends", "Every saga ends complete or undone");
-pub const BOOKS: Claim = ("books", "Money and stock add up");
-pub const ISOLATED: Claim = ("isolated", "No order is refused because of one that is undone");
+pub const ENDS: Claim = Claim::new("ends", "Every saga ends complete or undone", "A saga was left half done");
+pub const BOOKS: Claim = Claim::new("books", "Money and stock add up", "Money and stock do not add up");
+pub const ISOLATED: Claim = Claim::new(
+    "isolated",
+    "No order is refused because of one that is undone",
+    "An order was refused because of one that was undone",
+);
 
 /// The beats after which the orchestrator stops waiting, or the broker delivers again.
 pub const TIMEOUT: u8 = 4;

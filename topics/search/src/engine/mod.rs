@@ -18,9 +18,18 @@ use sim::Micros;
 use std::rc::Rc;
 use steps::{STEP, Simulation, Story};
 
-pub const COMPLETE: Claim = ("complete", "A search finds every matching document of the database");
-pub const NO_GHOSTS: Claim = ("no-ghosts", "A search finds no deleted document");
-pub const SAME_ORDER: Claim = ("same-order", "Shards rank the results as one index would");
+pub const COMPLETE: Claim = Claim::new(
+    "complete",
+    "A search finds every matching document of the database",
+    "A search missed a matching document of the database",
+);
+pub const NO_GHOSTS: Claim =
+    Claim::new("no-ghosts", "A search finds no deleted document", "A search found a deleted document");
+pub const SAME_ORDER: Claim = Claim::new(
+    "same-order",
+    "Shards rank the results as one index would",
+    "Shards ranked the results differently from one index",
+);
 
 /// A change of the database, with the number of its document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -23,10 +23,18 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::rc::Rc;
 
-pub const KEPT: Claim = ("kept", "No row is lost in a move");
-pub const ONCE: Claim = ("once", "No row is doubled in a move");
-pub const EVEN: Claim = ("even", "No machine takes more than twice its share of the writes");
-pub const TARGETED: Claim = ("targeted", "One shard has all the orders of a user who is looked up");
+pub const KEPT: Claim = Claim::new("kept", "No row is lost in a move", "A row was lost in a move");
+pub const ONCE: Claim = Claim::new("once", "No row is doubled in a move", "A row was doubled in a move");
+pub const EVEN: Claim = Claim::new(
+    "even",
+    "No machine takes more than twice its share of the writes",
+    "A machine took more than twice its share of the writes",
+);
+pub const TARGETED: Claim = Claim::new(
+    "targeted",
+    "One shard has all the orders of a user who is looked up",
+    "A user’s orders lie on several shards",
+);
 
 /// Load and heat are those of this many latest writes.
 pub const RECENT_WRITES: u32 = 80;

@@ -21,9 +21,18 @@ use sim::{MS, Micros};
 use std::rc::Rc;
 use steps::{STEP, Simulation, Step, Story, Touch};
 
-pub const NEVER_FORGETS: Claim = ("no-false-negative", "A Bloom filter never says “no” to an item that it holds");
-pub const NEVER_INVENTS: Claim = ("no-false-positive", "Each “maybe” that you got from a Bloom filter was right");
-pub const WITHIN_BOUND: Claim = ("within-bound", "The error is within what was promised");
+pub const NEVER_FORGETS: Claim = Claim::new(
+    "no-false-negative",
+    "A Bloom filter never says “no” to an item that it holds",
+    "A Bloom filter said “no” to an item that it holds",
+);
+pub const NEVER_INVENTS: Claim = Claim::new(
+    "no-false-positive",
+    "Each “maybe” that you got from a Bloom filter was right",
+    "A Bloom filter’s “maybe” was wrong",
+);
+pub const WITHIN_BOUND: Claim =
+    Claim::new("within-bound", "The error is within what was promised", "The error is larger than promised");
 
 /// The first items of a run are told step by step, unless the sketch already has many.
 const TOLD_ITEMS: u32 = 3;

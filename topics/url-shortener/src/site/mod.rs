@@ -20,11 +20,14 @@ use sim::Micros;
 use sim::random::{Stream, stream};
 use steps::{Simulation, Step, Story, Touch};
 
-pub const SAME_PAGE: Claim = ("same-page", "No link leads to the wrong page");
-pub const AVAILABLE: Claim = ("available", "No click fails because of load");
-pub const GONE: Claim = ("gone", "A deleted or expired link leads nowhere");
-pub const COUNTED: Claim = ("counted", "The server sees every click");
-pub const UNGUESSED: Claim = ("unguessed", "No guess has found somebody else’s link");
+pub const SAME_PAGE: Claim = Claim::new("same-page", "No link leads to the wrong page", "A link led to the wrong page");
+pub const AVAILABLE: Claim =
+    Claim::new("available", "No click fails because of load", "A click failed because of load");
+pub const GONE: Claim =
+    Claim::new("gone", "A deleted or expired link leads nowhere", "A deleted or expired link still led to its page");
+pub const COUNTED: Claim = Claim::new("counted", "The server sees every click", "The server missed a click");
+pub const UNGUESSED: Claim =
+    Claim::new("unguessed", "No guess has found somebody else’s link", "A guess found somebody else’s link");
 
 pub const USERS: [&str; 2] = ["A", "B"];
 const EXAMPLES: [&str; 4] = [

@@ -5,10 +5,22 @@ use crate::model::MessageId;
 use explainer::Tone;
 use explainer::report::Claim;
 
-pub const COMPLETE: Claim = ("complete", "No connected device is left without a sent message");
-pub const ONCE: Claim = ("once", "No device shows a message twice");
-pub const SAME_ORDER: Claim = ("order", "All devices show messages in the same order");
-pub const CAUSAL: Claim = ("causal", "No answer stands above the message that it answers");
+pub const COMPLETE: Claim = Claim::new(
+    "complete",
+    "No connected device is left without a sent message",
+    "A connected device was left without a sent message",
+);
+pub const ONCE: Claim = Claim::new("once", "No device shows a message twice", "A device showed a message twice");
+pub const SAME_ORDER: Claim = Claim::new(
+    "order",
+    "All devices show messages in the same order",
+    "Two devices showed messages in different orders",
+);
+pub const CAUSAL: Claim = Claim::new(
+    "causal",
+    "No answer stands above the message that it answers",
+    "An answer stood above the message that it answers",
+);
 
 /// The accepted messages on a screen from top to bottom. One that stands there twice has no clear place, and is left out.
 fn placed(client: &Client) -> Vec<MessageId> {
