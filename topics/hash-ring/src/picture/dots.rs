@@ -81,12 +81,13 @@ impl Picture<'_> {
         }
     }
 
-    /// The keys that stand out are those of the server that the reader points at, or else those that have moved.
-    /// Lost keys and a hot key go before these.
+    /// The keys that stand out are those of the server that the reader or the step points at, or else those that
+    /// have moved. Lost keys and a hot key go before these.
     fn dot_ink(&self, id: u16, has_moved: bool) -> Ink {
         let is_strong = match self.view.lit() {
             _ if self.stage.held.is_some() => true,
             Some(subject) => subject == crate::things::server(id),
+            None if self.fullest.is_some() => self.fullest == Some(id),
             None if self.change().is_none() => self.world.lookup.is_none(),
             None if !self.world.lost.is_empty() || self.world.hot.is_some() => false,
             None => has_moved || transfers(self.world).is_empty(),

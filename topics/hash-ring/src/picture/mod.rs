@@ -60,6 +60,8 @@ impl Drawing for World {
         Part { key: "mod-n", label: "What hash mod N would move" },
         Part { key: "spare", label: "A spare server" },
         Part { key: "average", label: "Average keys per server" },
+        Part::for_steps("fullest"),
+        Part::for_steps("new-points"),
     ];
     const FIRST_PARTS: &'static [&'static str] = &["counts", "mod-n", "spare"];
 
@@ -70,7 +72,9 @@ impl Drawing for World {
         cache.stage.take_if(|(known, _)| *known != layout);
         let (_, stage) = cache.stage.get_or_insert_with(|| (layout, Stage::new(self, view)));
         let trace = Trace::new(self, at, view).filter(|_| view.drag.is_none());
-        let picture = Picture { world: self, at, view, stage, trace, tally: Tally::new(self, at) };
+        let lights_fullest = shows(view, "fullest") && at >= self.busy_until && trace.is_none();
+        let fullest = self.live.iter().copied().filter(|_| lights_fullest).max_by_key(|id| self.stored(*id));
+        let picture = Picture { world: self, at, view, stage, trace, fullest, tally: Tally::new(self, at) };
 
         let revision = sim::digest(&(layout, view.lit(), picture.is_busy(), picture.lit_server()));
         if !cache.backdrop.has_revision(revision) {
@@ -95,6 +99,8 @@ struct Picture<'a> {
     view: &'a View,
     stage: &'a Stage,
     trace: Option<Trace<'a>>,
+    /// The server with the most keys, if the step is about it and no key is on its way.
+    fullest: Option<u16>,
     tally: Tally,
 }
 
@@ -150,6 +156,7 @@ impl Picture<'_> {
         match (self.stage.held, self.view.lit(), self.change().map(|change| change.cause)) {
             (Some(held), ..) => Some(held.id),
             (_, Some(Subject { kind: "server", id }), _) => u16::try_from(id).ok()?.checked_sub(1),
+            (_, None, _) if self.fullest.is_some() => self.fullest,
             (_, None, Some(Cause::Join(id) | Cause::Weight(id) | Cause::Move(id))) => Some(id),
             _ => self.trace.as_ref()?.holders.first().copied(),
         }

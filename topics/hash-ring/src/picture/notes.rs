@@ -1,6 +1,5 @@
 //! The sentence about what happens now: inside the ring, or above the servers.
 
-use super::Picture;
 use super::dots::BELT_INSIDE;
 use super::handover::transfers;
 use super::hands::Held;
@@ -8,6 +7,7 @@ use super::ring::Ring;
 use super::stacks::short_hash;
 use super::stage::FEW_KEYS;
 use super::trace::Trace;
+use super::{Picture, shows};
 use crate::amounts::{Unit, rate_text, time_text};
 use crate::cassandra::rack_name;
 use crate::settings::KeyPlacement;
@@ -87,11 +87,16 @@ impl Picture<'_> {
         });
     }
 
-    /// A key in the middle of those that the change is about.
+    /// A key in the middle of those that the note is about.
     fn target(&self, ring: &Ring) -> Option<Point> {
         self.change().filter(|_| self.view.lit().is_none())?;
-        let moved = transfers(self.world);
-        let rank = moved.get(moved.len() / 3).map(|transfer| transfer.rank)?;
+        let ranks = match self.fullest {
+            Some(id) => Vec::from_iter(
+                (0..ring.beads.len() as u32).filter(|rank| self.world.owner.get(*rank as usize) == Some(&id)),
+            ),
+            None => Vec::from_iter(transfers(self.world).iter().map(|transfer| transfer.rank)),
+        };
+        let rank = *ranks.get(ranks.len() / 3)?;
         ring.beads.get(rank as usize).map(|turn| ring.at(*turn, 1.5 * ring.bead))
     }
 
@@ -161,6 +166,10 @@ impl Picture<'_> {
     }
 
     fn about_change(&self, change: &Change) -> Note {
+        if let Some(id) = self.fullest {
+            let keys = self.world.unit().text(self.held_by(id));
+            return Note::new(&self.short_name(id), &format!("is the fullest, with {keys}."), &format!("has {keys}."));
+        }
         let verb = match change.cause {
             Cause::Join(_) => "joins,",
             Cause::Leave(_) => "leaves,",
@@ -178,6 +187,9 @@ impl Picture<'_> {
         };
         let is_plain = settings.replication_factor == 1 && self.stage.stacks.is_some() && change.moved > 0;
         let long = match change.cause {
+            Cause::Join(_) if shows(self.view, "new-points") => {
+                &format!("at {} of the ring.", count(settings.vnodes, "point"))
+            }
             Cause::Join(_) if is_plain && settings.vnodes == 1 => "and takes only the keys on its arc.",
             Cause::Join(_) if is_plain => "and takes only the keys on its arcs.",
             Cause::Leave(_) if is_plain => "and its keys go on to the next server.",
