@@ -32,7 +32,7 @@ use sketch::{Area, Em, Place, Size, Sketch, Style, Text, Track, tint};
 /// The widths of the columns, on a desk and on a phone.
 const COORDINATOR_WIDTH: [Em; 2] = [Em(6.6), Em(0.5)];
 const CONSUMERS_WIDTH: [Em; 2] = [Em(8.0), Em(5.6)];
-const PRODUCERS_WIDTH: [Em; 2] = [Em(8.0), Em(2.8)];
+const PRODUCERS_WIDTH: [Em; 2] = [Em(8.0), Em(4.6)];
 const BROKER_WIDTH: [Em; 2] = [Em(2.8), Em(1.7)];
 const HEADING_HEIGHT: Em = Em(1.6);
 const LOWEST_MECHANISM: Em = Em(11.0);
@@ -59,6 +59,8 @@ enum Extra {
     WholeLogs,
     Leader,
     Generation,
+    ShareNote,
+    NewcomerNote,
 }
 
 impl Drawing for World {
@@ -79,6 +81,8 @@ impl Drawing for World {
         Part { key: "whole", label: "Whole logs" },
         Part { key: "leader", label: "Leader of the group" },
         Part { key: "generation", label: "Generation or epoch" },
+        Part::for_steps("share"),
+        Part::for_steps("newcomer"),
     ];
     const FIRST_PARTS: &'static [&'static str] = &["producers", "offsets", "lag", "coordinator"];
 

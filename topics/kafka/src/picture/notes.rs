@@ -37,6 +37,7 @@ impl Picture<'_> {
         let notes = [
             Self::on_brokers,
             Self::on_unread,
+            Self::on_newcomer,
             Self::on_members,
             Self::on_records,
             Self::on_second_group,
@@ -88,6 +89,7 @@ impl Picture<'_> {
                 format!("{} is silent, but still a member.", name(who))
             }
             (Holder::Silent(who), ..) => format!("{}’s session has ended.", name(who)),
+            _ if self.rows.iter().all(|(_, part)| self.giver(part).is_some()) => "Every partition has stopped.".into(),
             (_, None, ..) => format!("Nobody has been given {}.", self.world.part_label(id)),
             (.., Some(slow)) => format!("The whole group waits for {}.", name(slow.id)),
             (_, Some(giver), Some(heir), _) if heir != giver.id => {
@@ -100,6 +102,15 @@ impl Picture<'_> {
             None => "Records pile up where nobody reads.",
         };
         note(&head, detail, Some(id))
+    }
+
+    fn on_newcomer(&self) -> Option<Note> {
+        let world = self.world;
+        let newest = world.consumers.last().filter(|it| self.shows(Extra::NewcomerNote) && it.up())?;
+        let slow = world.consumers.iter().find(|it| it.slow_record().is_some() && !world.rebalances.is_empty())?;
+        let state = if newest.claims.is_empty() { "has no partition yet" } else { "is already reading" };
+        let detail = format!("{} is still busy.", world.consumer_name(slow.id));
+        note(&format!("{} {state}.", world.consumer_name(newest.id)), &detail, None)
     }
 
     fn on_members(&self) -> Option<Note> {
@@ -198,6 +209,10 @@ impl Picture<'_> {
         }
         let is_news = |ended| self.at < ended + MOVE_IS_NEWS || self.shows(Extra::Readers);
         let last = world.rebalances.last().filter(|it| it.moved > 0 && it.ended.is_some_and(is_news))?;
+        if self.shows(Extra::Readers) {
+            let head = format!("The longest pause was {}.", length(world.pauses(0, self.at).longest));
+            return note(&head, &format!("The last rebalance moved {}.", count(last.moved, "partition")), None);
+        }
         note("The rebalance is over.", &format!("It has moved {}.", count(last.moved, "partition")), None)
     }
 
@@ -207,8 +222,8 @@ impl Picture<'_> {
             return note("Every partition has a leader.", "A crown marks it, and a tick a replica in sync.", None);
         }
         if let Some(product) = world.product_of(1).filter(|_| self.shows(Extra::Keys)) {
-            let home = world.part_label(self.first_topic_part_of(1)?);
-            return note(&format!("Each new {} goes to {home}.", product.name()), "", None);
+            let home = self.first_topic_part_of(1)?;
+            return note(&format!("Each new {} goes to {}.", product.name(), world.part_label(home)), "", Some(home));
         }
         if let Some((id, part)) = self.rows.first().filter(|_| self.shows(Extra::Numbers)) {
             let detail = format!("A new reader of {} would begin there.", world.part_label(*id));
@@ -217,10 +232,11 @@ impl Picture<'_> {
         if world.settings().keys == 0 && self.shows(Extra::WholeLogs) {
             return note("Each batch goes to any partition.", "", None);
         }
-        if world.settings().topics > 1 {
+        if world.settings().topics > 1 || self.shows(Extra::ShareNote) {
             let busiest = world.consumers.iter().rev().max_by_key(|it| it.claims.len())?;
             let share = count(busiest.claims.len(), "partition");
-            return note(&format!("{} reads {share}.", world.consumer_name(busiest.id)), "Nobody has more.", None);
+            let detail = if world.consumers.len() == 1 { "That is all of them." } else { "Nobody has more." };
+            return note(&format!("{} reads {share}.", world.consumer_name(busiest.id)), detail, None);
         }
         let keyless = self.keyless().len();
         let id = world.read_rows().max_by_key(|id| world.waiting_in(*id))?;

@@ -13,7 +13,9 @@ use sketch::sizes::{CELL_CORNER, HAIRLINE, ICON, LINE_HEIGHT, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, WIRE};
 
 const PERSON: Em = Em(2.6);
-const SWITCH: Em = Em(3.4);
+/// The widths of the diamond and of an arrow's straight end, on a desk and on a phone.
+const SWITCH: [Em; 2] = [Em(3.4), Em(2.7)];
+const GATE: [Em; 2] = [Em(1.0), Em(0.6)];
 /// How long an arrow keeps the colour of the record that it has brought.
 const AFTERGLOW: Micros = 250 * MS;
 const MOST_ON_ONE_WAY: usize = 3;
@@ -21,34 +23,25 @@ const MOST_ON_ONE_WAY: usize = 3;
 impl Picture<'_> {
     pub(super) fn draw_producers(&self, sketch: &mut Sketch, area: Area, logs: &[Log]) {
         let name = Text::name(if self.world.producers.len() == 1 { "Producer" } else { "Producers" });
-        let is_phone = sketch.size == Size::Phone;
-        let source = if is_phone {
-            let person = area.right_part(ICON * sketch.em).top_part(ICON * sketch.em);
-            sketch.label(self.with_stop(name).optional(), Place::left_of(person));
-            self.draw_person(sketch, person, 0);
-            person.bottom_middle().down(sketch.space.small)
-        } else {
-            let line = LINE_HEIGHT * sketch.em;
-            sketch.label(name, Place::right_in(area.top_part(line)));
-            let mut column = area.right_part(SWITCH * sketch.em).padded(0.0, ICON * sketch.em);
-            if self.world.producers_stopped().is_some() {
-                sketch.label(Text::name("stopped").optional(), Place::right_in(area.top_part(line).moved(0.0, line)));
-                column = column.padded(0.0, line);
-            }
-            self.draw_people(sketch, column.moved(0.0, sketch.space.tiny))
-        };
+        let (em, is_phone) = (sketch.em, sketch.size == Size::Phone);
+        let width = |widths: [Em; 2]| widths[usize::from(is_phone)] * em;
+        let line = LINE_HEIGHT * em;
+        let heading = area.top_part(line).right_middle();
+        sketch.label(if is_phone { name.optional() } else { name }, Place::ending_at(heading));
+        let mut column = area.right_part(width(SWITCH)).padded(0.0, ICON * em);
+        if self.world.producers_stopped().is_some() {
+            sketch.label(Text::name("stopped").optional(), Place::ending_at(heading.down(line)));
+            column = column.padded(0.0, line);
+        }
+        let source = self.draw_people(sketch, column.moved(0.0, sketch.space.tiny));
         if logs.is_empty() {
             sketch.arrow(source, Point::new(area.x + sketch.space.small, source.y), Style::line(WIRE, THIN));
         }
         for log in logs.iter().filter(|log| self.world.is_source(log.part)) {
-            let gate = Point::new(area.x + sketch.em, log.band.middle().y);
+            let gate = Point::new(area.x + width(GATE), log.band.middle().y);
             let end = if self.shows(Extra::Brokers) { area.x } else { log.slot().right() };
             let tip = Point::new(end + sketch.space.tiny, gate.y);
-            let route = match is_phone {
-                true => Path::rounded(&[source, Point::new(source.x, tip.y), tip], sketch.em),
-                false => Path::at(source).sweep_to(gate).line_to(tip),
-            };
-            self.draw_way(sketch, log, &route);
+            self.draw_way(sketch, log, &Path::at(source).sweep_to(gate).line_to(tip));
         }
     }
 
