@@ -108,11 +108,11 @@ cost = servers × server_price in $/month";
 
 const POSTS: &str = "\
 # 300 million monthly users who post: an interview example
-# Xu, System Design Interview 1, chapter 2; the peak is a slip in a retelling
+# Xu, System Design Interview 1, chapter 2; the claimed peak is a reader’s mistake
 users = 300 M users
 daily = users × 50%  # published: 150 M users
 posts = daily × 2 posts/user/day in posts/s  # published: 3,500 posts/s
-peak = 2 × posts  # published: retold 4,000 posts/s; 2 × 3,500 is 7,000
+peak = 2 × posts  # published: claimed 4,000 posts/s; 2 × 3,500 is 7,000
 with_media = 10%
 media = posts × with_media × 1 MB/post in TB/day  # published: 30 TB/day
 five_years = media × 5 years in PB  # published: 55 PB

@@ -554,7 +554,8 @@ fn hidden_values_are_nowhere_on_the_page() {
     let mut player = (crate::ENTRY.open)(&link::parse("#/capacity").0).0;
     let all_texts = |player: &mut dyn explainer::Player| {
         while player.refine() {}
-        let view = explainer::View { parts: explainer::Parts::ALL, ..explainer::View::sized(800.0, 560.0) };
+        let parts = explainer::Parts::ALL.with_buttons(player.parts());
+        let view = explainer::View { parts, ..explainer::View::sized(800.0, 560.0) };
         let scenes = [player.scene(&view), player.diagram(&view).unwrap()];
         let mut all = format!("{:?} {:?} {:?}", player.page().notes, player.readouts(), player.offers());
         all += &format!("{:?} {:?} {}", player.events(), player.checks(), player.describe());

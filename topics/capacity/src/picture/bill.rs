@@ -5,7 +5,9 @@ use super::heading::abbreviated;
 use super::plan::Panel;
 use crate::world::Eval;
 use sketch::sizes::{CELL_CORNER, ICON, THICK};
-use sketch::{Area, Place, Sketch, Style, Text, Track};
+use sketch::{Area, Em, Place, Sketch, Style, Text, Track};
+
+const HIGHEST_ITEM: Em = Em(2.4);
 
 /// “traffic” for a line that is called `traffic_cost`.
 pub fn item_name(eval: &Eval, item: usize) -> String {
@@ -35,7 +37,7 @@ impl Painter<'_> {
             return sketch.label(words(&largest).ink(eval.colour(largest)), Place::left_in(name));
         }
         let texts = Vec::from_iter(items.iter().map(words));
-        let room = body.top_part(ICON * sketch.em * items.len() as f32);
+        let room = body.top_part(HIGHEST_ITEM * sketch.em * items.len() as f32);
         let [names, bars] =
             room.columns(sketch.space.small, [sketch.column_for(&texts), Track::rest().at_least(THICK)]);
         for (nth, (item, text)) in items.iter().zip(texts).enumerate() {

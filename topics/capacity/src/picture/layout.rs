@@ -1,8 +1,8 @@
 //! Divides the picture among the panels and the note.
 
-use super::Painter;
 use super::heading::Heading;
 use super::plan::{Form, Panel, home_of};
+use super::{BILL, Painter};
 use crate::index;
 use sim::order;
 use sketch::{Area, Em, Size, Sketch, Track};
@@ -41,9 +41,10 @@ impl<'a> Painter<'a> {
     pub fn layout(&self, sketch: &Sketch) -> Layout<'a> {
         let stage = sketch.stage();
         let rows = self.fitting_rows(sketch);
-        let omitted = self.panels.len() - rows.iter().map(Vec::len).sum::<usize>();
+        let wanted = self.panels.iter().filter(|panel| self.is_wanted(panel)).count();
+        let omitted = wanted - rows.iter().map(Vec::len).sum::<usize>();
         let fleet = rows.iter().position(|row| row.iter().any(|panel| panel.is_joined_pipe()));
-        let note_index = fleet.filter(|_| omitted == 0).map_or(rows.len(), |row| row + 1);
+        let note_index = fleet.filter(|_| omitted == 0 && !self.view.parts.has(BILL)).map_or(rows.len(), |row| row + 1);
         let has_main = self.panels.iter().any(Panel::ends_row);
         let is_whole_service = fleet.is_some() && self.day().is_some();
         let weight = |row: &Vec<&Panel>| match row[..] {
@@ -97,6 +98,10 @@ impl<'a> Painter<'a> {
         }
     }
 
+    fn is_wanted(&self, panel: &Panel) -> bool {
+        !self.view.parts.has(BILL) || matches!(panel.form, Form::Racks { .. } | Form::Pipe { .. } | Form::Bill)
+    }
+
     /// The rows of as many panels as fit.
     fn fitting_rows(&self, sketch: &Sketch) -> Rows<'a> {
         let stage = sketch.stage();
@@ -106,6 +111,7 @@ impl<'a> Painter<'a> {
         let usual_columns =
             if ends_in_racks || sketch.size == Size::Phone && self.day().is_none() { 2 } else { most_columns.min(3) };
         let mut kept = self.by_importance();
+        kept.retain(|nth| self.is_wanted(&self.panels[*nth as usize]));
         kept.truncate(most_rows * most_columns);
         loop {
             let panels = Vec::from_iter((0..).zip(self.panels).filter(|(nth, _)| kept.contains(nth)).map(|it| it.1));

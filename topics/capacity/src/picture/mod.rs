@@ -36,6 +36,10 @@ use sketch::{Area, Look, Place, Point, Sketch, Style, Text, WIRE};
 /// The indices of the optional parts of the picture in `Explainer::PARTS`.
 const RANGES: usize = 0;
 const PUBLISHED: usize = 1;
+/// Only the last two panels, or an order without its remarks.
+const RESULT: usize = 2;
+/// Only the bill, under the servers and their pipe.
+const BILL: usize = 3;
 /// From this share of the peak, a pipe is drawn full.
 const NEAR_PEAK: f32 = 0.85;
 
@@ -44,6 +48,8 @@ impl Drawing for World {
     const PARTS: &'static [explainer::Part] = &[
         explainer::Part { key: "ranges", label: "90% ranges" },
         explainer::Part { key: "published", label: "Published figures that differ" },
+        explainer::Part::for_steps("result"),
+        explainer::Part::for_steps("bill"),
     ];
 
     fn scene(&self, at: Micros, view: &View, view_cache: &mut ViewCache) -> Scene {
@@ -76,7 +82,9 @@ struct Painter<'a> {
 impl<'a> Painter<'a> {
     fn new(world: &'a World, at: Micros, view: &'a View, samples: &'a ViewCache) -> Painter<'a> {
         let at = if world.plays { at } else { 0 };
-        Painter { world, eval: &world.eval, panels: world.eval.panels(), view, samples, at }
+        let panels = world.eval.panels();
+        let first = if view.parts.has(RESULT) { panels.len().saturating_sub(2) } else { 0 };
+        Painter { world, eval: &world.eval, panels: &panels[first..], view, samples, at }
     }
 
     fn scene(&self) -> Scene {

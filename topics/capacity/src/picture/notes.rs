@@ -2,7 +2,7 @@
 
 use super::bill::{item_name, share_of};
 use super::plan::{Form, Panel, home_of};
-use super::{NEAR_PEAK, Painter};
+use super::{BILL, NEAR_PEAK, Painter, RESULT};
 use crate::bottleneck::{Bottleneck, share_used};
 use crate::index;
 use crate::quantity::Quantity;
@@ -26,7 +26,7 @@ impl Painter<'_> {
         if let Some(note) = self.lit_line_note() {
             return (note, None);
         }
-        if let Some(found) = self.bottleneck() {
+        if let Some(found) = self.bottleneck().filter(|_| !self.view.parts.has(BILL)) {
             let words = match found.is_at_peak(eval) && self.load() < NEAR_PEAK {
                 true => {
                     format!("{} Now the load is {} of the peak.", found.verdict(eval), share_used(self.load().into()))
@@ -69,6 +69,9 @@ impl Painter<'_> {
             }
             Form::Racks { .. } => {
                 format!("At this hour, {} of {} are needed.", words(self.busy_servers(line)?), eval.value(line))
+            }
+            Form::Piles(piles) if piles.copies > 1 && self.view.parts.has(RESULT) => {
+                format!("Every copy adds {}.", eval.rounded(line, value / piles.copies as f64))
             }
             Form::Piles(piles) => format!("Every year adds {}.", eval.rounded(line, value / piles.years()? as f64)),
             Form::Bill => {
