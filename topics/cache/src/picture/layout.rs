@@ -68,7 +68,7 @@ impl Layout {
         let has = |part| view.parts.has_key(World::PARTS, part);
         let is_phone = sketch.size == Size::Phone;
         let needs_middle = nodes != 1 || clients > 4 || has("slots") || has("history") || world.setup.bloom.is_some();
-        let is_note_on_top = sketch.size != Size::Desk || needs_middle;
+        let is_note_on_top = sketch.size != Size::Desk || needs_middle || has("victim");
         let is_squeezed = is_phone && has("history") && stage.h < LEAST_HEIGHT_WITH_NOTE * em;
         let [short_run, top, body, counters, reads, times, history, legend] = stage.rows(
             space.medium,

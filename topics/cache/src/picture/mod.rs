@@ -47,6 +47,11 @@ impl Drawing for World {
         Part { key: "times", label: "Time of a hit and a miss" },
         Part { key: "reads", label: "Latest reads" },
         Part { key: "history", label: "Database load over time" },
+        Part::for_steps("way"),
+        Part::for_steps("victim"),
+        Part::for_steps("write"),
+        Part::for_steps("queue"),
+        Part::for_steps("loads"),
     ];
     const FIRST_PARTS: &'static [&'static str] = &["order", "times"];
 

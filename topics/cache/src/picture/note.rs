@@ -1,14 +1,15 @@
 //! The sentence about what matters most now, and the line between two prices that differ.
 
 use super::{Picture, Shelved, pieces};
-use crate::model::EvictionReason;
+use crate::model::{EvictionReason, Policy};
 use crate::settings::{KeyPattern, WriteStrategy};
 use crate::shop::{person, price, product_name};
 use crate::types::{KeyId, OpKind, Outcome, Request};
 use crate::world::World;
 use draw::scene::Token;
 use explainer::words::{capitalised, count, duration, number};
-use sketch::sizes::MEDIUM;
+use sim::Micros;
+use sketch::sizes::{LINE_HEIGHT, MEDIUM};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text};
 
 const SIGN_RADIUS: Em = Em(0.85);
@@ -39,6 +40,14 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, shelved: &[Shelved], mismatc
     if layout.note.is_empty() {
         return;
     }
+    if let Some((words, target)) = chosen(sketch, picture, shelved).filter(|_| mismatch.is_none()) {
+        // From above the shelf, a line to the road would cross the products.
+        let crosses_shelf = !shelved.is_empty() && layout.note.y < layout.shelves.y && target.y >= layout.ways.y;
+        return match crosses_shelf {
+            true => sketch.label(Text::note(&words), Place::left_in(layout.note)),
+            false => sketch.note(layout.note, Text::note(&words), target),
+        };
+    }
     let words = match (trouble(picture), mismatch) {
         (Some(words), _) => words,
         (None, Some((key, sign))) if sign.y < layout.note.y => {
@@ -51,10 +60,54 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, shelved: &[Shelved], mismatc
                 "Every request takes the long road.".into()
             }
             Some(_) if !picture.is_calm() => summary(picture, shelved),
-            Some(trip) => eviction(world, trip.request).unwrap_or_else(|| story(world, trip.request)),
+            Some(trip) => {
+                eviction(world, trip.request.key, trip.request.began).unwrap_or_else(|| story(world, trip.request))
+            }
         },
     };
     sketch.label(Text::note(&words), Place::left_in(layout.note));
+}
+
+/// The note about the subject that a step has chosen, and what it points at.
+fn chosen(sketch: &Sketch, picture: &Picture, shelved: &[Shelved]) -> Option<(String, Point)> {
+    let Picture { world, layout, recent, .. } = picture;
+    let latest = recent.first()?;
+    let road = layout.road.point(0.25, 0.6);
+    let short_way = layout.client(latest.client).in_row(layout.ways).middle().right(sketch.em);
+    if let Some(words) = trouble(picture) {
+        let front = layout.crowd.bottom_right().up(LINE_HEIGHT * sketch.em + sketch.em);
+        picture.has("queue").then_some((words, front))
+    } else if picture.has("victim") {
+        victim(picture, shelved, LINE_HEIGHT * sketch.em)
+    } else if picture.has("way") {
+        Some((story(world, latest), if latest.outcome? == Outcome::Hit { short_way } else { road }))
+    } else if picture.has("write") && !latest.open() {
+        let (stored, version) = (world.entry(latest.key)?, world.row(latest.key).version);
+        let how = match world.settings().write {
+            _ if version == 0 || stored.version != version => return None,
+            WriteStrategy::Through => "The write went through the cache",
+            WriteStrategy::Back => "The flush has reached the database",
+            WriteStrategy::Around => "The old copy left, and a miss replaced it",
+            _ => "The old copy was deleted, and a miss replaced it",
+        };
+        Some(([how, ": both places say ", &price(latest.key, version), "."].concat(), road))
+    } else {
+        None
+    }
+}
+
+/// The latest eviction, or else the next one. `caption` is the height of the words above the products.
+fn victim(Picture { world, layout, .. }: &Picture, shelved: &[Shelved], caption: f32) -> Option<(String, Point)> {
+    let node = world.node(0)?;
+    if let Some(gone) = node.victims.back() {
+        let hand = node.cache.lists().first()?.hand.and_then(|index| shelved.get(index));
+        let Some(next) = hand else { return Some((eviction(world, gone.key, 0)?, layout.drop.point(0.6, 0.4))) };
+        let [evicted, name] = [gone.key, next.key].map(product_name);
+        let words = format!("The hand evicted {evicted}, which had no mark. It checks {name} next.");
+        return Some((words, next.cell.top_middle().up(caption)));
+    }
+    let last = shelved.last().filter(|_| node.used == world.room && node.cache.rule() == Policy::Lru)?;
+    Some((["One more product, and ", &product_name(last.key), " falls off."].concat(), last.cell.point(0.25, 0.3)))
 }
 
 fn trouble(Picture { world, recent, .. }: &Picture) -> Option<String> {
@@ -104,20 +157,22 @@ fn summary(picture: &Picture, shelved: &[Shelved]) -> String {
         format!("The filter has stopped {} of unknown products.", count(stats.filtered, "read"))
     } else if world.settings().key_pattern == KeyPattern::Scan && shows_scan {
         "The scan has put the grey products on the shelf.".into()
+    } else if picture.has("loads") {
+        format!("The database has had {} for {}.", count(stats.db_reads, "load"), count(stats.reads, "read"))
     } else if world.through_cache() == 0 {
         "The shelf has not answered a read yet.".into()
     } else {
         let answered = format!("has answered {} of {}", number(stats.hits), count(world.through_cache(), "read"));
         match world.failed_requests() {
-            0 => format!("So far, the shelf {answered}."),
+            0 => format!("The shelf {answered}."),
             failed => format!("The shelf {answered}, and {} failed.", count(failed, "request")),
         }
     }
 }
 
-/// Why a product has left since this request began.
-fn eviction(world: &World, request: &Request) -> Option<String> {
-    let victim = world.node(world.home(request.key)?)?.victims.back().filter(|it| it.at > request.began)?;
+/// Why a product has left since this moment, from the shelf to which `key` belongs.
+fn eviction(world: &World, key: KeyId, since: Micros) -> Option<String> {
+    let victim = world.node(world.home(key)?)?.victims.back().filter(|it| it.at > since)?;
     let why = match victim.why {
         EvictionReason::Oldest { .. } => "it came first",
         EvictionReason::Newest { .. } => "it came last",
@@ -139,6 +194,7 @@ fn story(world: &World, request: &Request) -> String {
         _ if request.kind == OpKind::Write => format!("{who} raises the price of {what}."),
         (_, Some(_)) if world.absent(request.key) => format!("{who} learns that there is no such product."),
         (Some(Outcome::Hit), Some(took)) => format!("{what} was on the shelf, so {who} waited only {took}."),
+        (Some(Outcome::Miss), Some(took)) => format!("{what} had to come the long way, so {who} waited {took}."),
         (_, Some(took)) => format!("{who} waited {took} for the price of {what}."),
         (Some(Outcome::Miss), None) => format!("{what} is not on the shelf, so {who} waits for the database."),
         _ => format!("{who} asks for the price of {what}."),

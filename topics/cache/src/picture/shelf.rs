@@ -9,7 +9,7 @@ use draw::motion::between;
 use draw::scene::Token;
 use explainer::words::{abbreviated, bytes, count, number, whole_percent};
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, ICON, MARK_ARM, THICK, THIN};
-use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, Track, WIRE, faded};
+use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, Track, WIRE, faded, tint};
 
 const BOARD_HEIGHT: Em = Em(2.3);
 const PLANK: Em = Em(0.35);
@@ -146,6 +146,7 @@ fn by_key(node: &Node) -> PolicyList {
 /// Says what the order of a single list means.
 fn draw_captions(sketch: &mut Sketch, policy: Policy, section: &Section, row: Area) {
     if let Some(cell) = section.list.hand.and_then(|hand| section.cells.get(hand)) {
+        sketch.rect(*cell, CARD_CORNER * sketch.em, Style::filled(tint(Token::Gold)));
         let pointer = Area::of_disc(cell.top_middle().up(MARK_ARM * sketch.em), MARK_ARM * sketch.em);
         sketch.path(&Path::in_area(pointer, &[(0.0, 0.0), (1.0, 0.0), (0.5, 1.2)]).close(), Style::filled(Token::Ink));
         sketch.keep_clear(pointer);
