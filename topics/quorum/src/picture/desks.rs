@@ -18,6 +18,9 @@ const PERSON: Em = Em(3.2);
 
 pub fn draw(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
     let is_idle = desk.op.is_none() && shown.form == Form::Single;
+    if is_idle && desk.kind == OpKind::Read && shown.has_part("hide-idle-reader") {
+        return;
+    }
     let outline = if is_idle { faded(desk.colour) } else { desk.colour.into() };
     sketch.rect(desk.card, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(outline, MEDIUM));
     let inner = desk.card.inset(sketch.space.small);

@@ -33,6 +33,9 @@ impl Drawing for World {
         Part { key: "stamps", label: "Timestamps and clocks" },
         Part { key: "waits", label: "Waiting times under load" },
         Part { key: "tree", label: "Merkle tree" },
+        Part::for_steps("hide-idle-reader"),
+        Part::for_steps("note-down"),
+        Part::for_steps("note-repair"),
     ];
     const FIRST_PARTS: &'static [&'static str] = &["rule", "coordinators"];
 

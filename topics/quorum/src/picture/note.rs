@@ -66,7 +66,8 @@ fn of_operations(shown: &Shown) -> Note {
         .or_else(|| of_coming_resurrection(shown, op))
         .or_else(|| of_move(shown))
         .or_else(|| of_failover(shown, op))
-        .or_else(|| of_timed_out_write(shown))
+        .or_else(|| of_timed_out_write(shown).filter(|_| !shown.has_part("note-repair")))
+        .or_else(|| of_replicas_down(shown, op).filter(|_| shown.has_part("note-down")))
         .or_else(|| of_repair(shown, op))
         .or_else(|| of_replicas_behind(shown, op));
     special.unwrap_or_else(|| match (op.completed, shown.read) {
@@ -162,6 +163,15 @@ fn of_timed_out_write(shown: &Shown) -> Option<Note> {
     let link = if read.versions == write.versions { "yet" } else { read.versions.is_empty().then_some("and")? };
     let rest = format!("{link} {} gets {}.", person(read.client), prices(found(&read.versions)));
     is_over.then(|| Note(format!("{}’s write timed out,", person(write.client)), rest, 0))
+}
+
+/// Replicas without which an operation has succeeded, with sets that are sure to overlap.
+fn of_replicas_down(shown: &Shown, op: &Op) -> Option<Note> {
+    let down = shown.world.replicas(shown.key).iter().filter(|it| !shown.world.is_up(**it));
+    let down: NodeSet = down.fold(0, |set, node| set | 1 << node);
+    let has_done_without = down != 0 && down & op.counted == 0 && op.outcome == Some(Outcome::Ok) && !op.stale;
+    let rest = format!("but {} will do.", count(op.counted_replies(), "answer"));
+    (has_done_without && shown.overlap().is_sure()).then(|| Note(format!("{} crashed,", names(down)), rest, down))
 }
 
 /// Replicas that run, but lack an acknowledged price that is not on its way to them either.

@@ -17,6 +17,8 @@ const SUM_WIDTH: Em = Em(9.2);
 /// In a narrower room, the sum is one small line under the bars.
 const SIDE_BY_SIDE_FROM: Em = Em(13.0);
 const BAR: Em = Em(0.45);
+/// From the top of the bars to the middle of their caption.
+const CAPTION_RISE: Em = Em(0.75);
 
 pub struct Rule {
     bars: Area,
@@ -100,6 +102,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
             }
         }
     }
+    // On a phone, the name of a data centre may need this room.
+    sketch.label(Text::soft("worst case").optional(), Place::at(rule.bars.top_middle().up(CAPTION_RISE * sketch.em)));
     draw_sum(sketch, rule.sum, (w, r, n), overlap.pool);
 }
 
