@@ -24,7 +24,7 @@ pub fn globe(frame: Frame) -> Option<Lens> {
     let (sketch, settings) = (Sketch::new(frame.view), &frame.world.setup.settings);
     let area = frame.bands(&sketch, sketch.stage()).numbers;
     globe_in(&Journey::new(&sketch, area, &stations::of(frame)))
-        .filter(|_| settings.numbers() && settings.matters("user"))
+        .filter(|_| !frame.is_request() && settings.matters("user"))
 }
 
 fn nearest_city(globe: Lens, point: Point) -> User {

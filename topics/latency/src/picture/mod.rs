@@ -36,6 +36,10 @@ const SOURCES: usize = 2;
 pub const HUMAN: usize = 3;
 const REQUEST: usize = 4;
 const HUNDRED: usize = 5;
+/// The map's note is about the server's work, and not its distance.
+const WORK: usize = 6;
+/// Only the bars of the request, under a note on series and parallel.
+const BARS: usize = 7;
 
 const LOWEST_JOURNEY: Em = Em(10.5);
 const LOWEST_TABLE: Em = Em(15.0);
@@ -88,6 +92,16 @@ impl Frame<'_> {
         self.world.is_table_open || self.world.setup.settings.table() || self.has(ALL) && self.world.shows_numbers()
     }
 
+    /// Whether a journey is reduced to the bars of its request.
+    fn is_bars_only(self) -> bool {
+        self.has(BARS) && self.world.is_journey() && !self.is_table()
+    }
+
+    /// Whether the picture shows one request, without the latency numbers.
+    fn is_request(self) -> bool {
+        self.is_bars_only() || !self.world.shows_numbers() && !self.is_table()
+    }
+
     /// Whether the journey's places are the request before and after its latest change.
     fn compares_requests(self) -> bool {
         self.has(REQUEST) && self.has(SCALE) && self.world.setup.settings.hidden == Hidden::Unseen
@@ -137,11 +151,13 @@ impl Drawing for World {
         Part { key: "human", label: "1 ns as 1 second" },
         Part { key: "request", label: "Your request" },
         Part { key: "hundred", label: "100 requests" },
+        Part::for_steps("work"),
+        Part::for_steps("bars"),
     ];
 
     fn scene(&self, at: Micros, view: &View, view_cache: &mut ViewCache) -> Scene {
         let frame = Frame { world: self, view, at };
-        if !self.shows_numbers() && !frame.is_table() {
+        if frame.is_request() {
             return request::scene(frame);
         }
         let mut sketch = Sketch::new(view);

@@ -42,6 +42,10 @@ pub fn scene(frame: Frame) -> Scene {
     let mut sketch = Sketch::new(frame.view);
     let setup = &frame.world.setup;
     let stage = stage_below_warning(&mut sketch, setup);
+    if frame.is_bars_only() {
+        waterfall::draw(&mut sketch, stage, frame);
+        return sketch.finish();
+    }
     let has_hundred = frame.has(HUNDRED) && setup.path.varies();
     let parts = calls::parts(setup);
     if !parts.is_empty() {

@@ -1,9 +1,11 @@
 //! Where a request goes: to many servers, past a cache, or around the world.
 
-use super::Frame;
 use super::lens::{round_trip, server_badge, traveller, user_badge};
+use super::{Frame, WORK};
+use crate::costs::p99;
 use crate::legs::{CALIFORNIA, Leg};
 use crate::model::cities::{City, distance_km, light_ns};
+use crate::model::read::Amount;
 use crate::model::show::{format_sampled_duration, part, time, two};
 use crate::things::step;
 use crate::world::Setup;
@@ -138,6 +140,9 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
         Text::soft("the fuller, the later its answer").or("fuller is slower")
     };
     sketch.label(Text::name(&name).then(key.optional()), Place::inside(hall.in_row(caption)));
+    if replicas > 1 && inner.is_some_and(|it| matches!(it.amount, Amount::Fan { need: Some(1), .. })) {
+        return Some((Text::note("Among replicas, the first answer counts."), target));
+    }
     let which = match copies.need {
         need if need == drawn => "the slowest.".into(),
         1 => "the fastest.".into(),
@@ -188,7 +193,9 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
             Place::inside(column.in_row(names)),
         );
         let words = match leg.depth {
-            0 if legs.len() == 1 => "Each dot is one request.".into(),
+            0 if legs.len() == 1 && outcome.p99 > outcome.median => {
+                ["One answer in 100 takes over ", &p99(frame.world), "."].concat()
+            }
             0 => "Every request comes this far.".into(),
             _ => part(share) + "% of the requests miss the cache.",
         };
@@ -266,6 +273,9 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         if note.is_none() || leg.is_too_fast {
             let words = match leg.is_too_fast {
                 true => ["Even light in a fibre needs ", &time(light_ns(km)), " one way."].concat(),
+                false if frame.has(WORK) => {
+                    ["The server’s work is ", &part(1.0 - row.median / outcome.median), "% of the wait."].concat()
+                }
                 false => [name_of(to), " is ", &two(km), " km away."].concat(),
             };
             note = Some((Text::note(&words), end.up(badge)));

@@ -1,6 +1,6 @@
 //! Chooses the places of the journey, and the note that compares them.
 
-use super::Frame;
+use super::{Frame, HUMAN};
 use crate::costs::request_median_and_p99;
 use crate::model::show::{time, two};
 use crate::model::table::NUMBERS;
@@ -153,10 +153,13 @@ pub fn ratio(times: f64) -> String {
     if times < MILLION { two(times) } else { two(times / MILLION) + " million" }
 }
 
-pub fn note(stations: &[Station], current: &Station) -> Text {
+pub fn note(frame: Frame, stations: &[Station], current: &Station) -> Text {
     let (head, rest) = match (compared(stations), current.ns) {
         (Some((long, short, times)), _) => {
             let head = capitalised(&long.name) + " takes";
+            if let Some(ns) = long.ns.filter(|_| frame.has(HUMAN)) {
+                return two_lines(&head, &(frame.time(ns) + ", if 1 ns were a second."));
+            }
             let Some(trip) = short.trip else {
                 return two_lines(&head, &[&ratio(times), " times as long as ", &short.name, "."].concat());
             };
@@ -181,6 +184,6 @@ pub fn note(stations: &[Station], current: &Station) -> Text {
     two_lines(&head, &rest)
 }
 
-fn two_lines(head: &str, rest: &str) -> Text {
+pub fn two_lines(head: &str, rest: &str) -> Text {
     Text::note(head).bold().over(Text::note(rest))
 }

@@ -1,6 +1,7 @@
 //! The steps of a request as bars, with time to the right. If its time varies, each step has two bars: one of a typical
 //! request, and one of a slow request.
 
+use super::stations::two_lines;
 use super::{Frame, HUMAN, buttons};
 use crate::budget::{Budget, Standing};
 use crate::costs::{median, median_and_p99, p99, request_median_and_p99};
@@ -44,10 +45,14 @@ fn before(frame: Frame<'_>) -> Option<&Setup> {
     frame.world.previous.as_deref().filter(|previous| !frame.world.is_journey() && !previous.legs.is_empty())
 }
 
+fn has_buttons(frame: Frame) -> bool {
+    frame.world.is_journey() && !frame.is_bars_only()
+}
+
 /// The step whose buttons are shown: the one that the reader has pressed, or else the one that they changed last.
 fn selected(frame: Frame<'_>) -> Option<&Leg> {
     let followed = frame.world.setup.legs.iter().find(|leg| frame.view.follow == Some(step(leg.line)));
-    followed.or(frame.world.edited_leg()).filter(|_| frame.world.is_journey())
+    followed.or(frame.world.edited_leg()).filter(|_| has_buttons(frame))
 }
 
 /// The height that the steps would like.
@@ -69,9 +74,14 @@ struct Waterfall<'a> {
 
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let (world, setup) = (frame.world, &frame.world.setup);
-    let tracks =
-        [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest(), sketch.lines(1).only_if(setup.path.budget.is_some())];
-    let [head, body, foot] = area.rows(sketch.space.tiny, tracks);
+    let tracks = [
+        Track::fixed(PILL_HEIGHT * sketch.em),
+        sketch.note_row(2).only_if(frame.is_bars_only()),
+        Track::rest(),
+        sketch.lines(1).only_if(setup.path.budget.is_some()),
+    ];
+    let gap = if frame.is_bars_only() { sketch.space.large } else { sketch.space.tiny };
+    let [head, note, body, foot] = area.rows(gap, tracks);
     draw_head(sketch, head, frame);
     if setup.legs.is_empty() {
         let hint = if world.is_journey() { "Press a place to add its trip." } else { "Add a trip, or write a step." };
@@ -102,6 +112,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         |leg: &&Leg| leg.route.is_some() && (leg.number == Some(OCEAN) || leg.label.ends_with("to California"));
     let around = setup.legs.first().filter(is_users).filter(|leg| leg.count == 1 && !varies && setup.legs.len() > 1);
     let way_back = around.and_then(|leg| outcome.rows.get(leg.line)).map_or(0.0, |row| row.usual.took / 2.0);
+    let noted = world.edited_leg().or(setup.legs.iter().find(|leg| leg.count > 1)).filter(|_| !note.is_empty());
     for (index, leg) in legs.into_iter().enumerate() {
         let (Some(times), row) = (outcome.rows.get(leg.line), body.row(index, rows)) else { continue };
         if selected(frame).is_some_and(|it| it.line == leg.line) && frame.view.lit() != Some(step(leg.line)) {
@@ -117,7 +128,13 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         } else if around.is_some_and(|it| it.line == leg.line) {
             waterfall.there_and_back(sketch, row, leg, way_back);
         } else {
-            waterfall.step(sketch, row, leg, Share { start: times.usual.start - way_back, ..times.usual });
+            let bar = waterfall.step(sketch, row, leg, Share { start: times.usual.start - way_back, ..times.usual });
+            if noted.is_some_and(|it| it.line == leg.line) {
+                let trips = leg.plain_trip().map_or(leg.name(), |trip| trip.counted(&number(leg.count)));
+                let how =
+                    if leg.is_parallel() { "in parallel: all at once." } else { "in series: one after the other." };
+                sketch.note(note, two_lines(&trips, how), bar.top_middle());
+            }
         }
     }
     if !gets.is_empty() {
@@ -143,7 +160,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
 fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
     let (world, is_phone) = (frame.world, sketch.size == Size::Phone);
     let selected = selected(frame);
-    if world.is_journey() && !frame.is_table() && (selected.is_none() || head.w >= ALL_BUTTONS_FROM * sketch.em) {
+    if has_buttons(frame) && !frame.is_table() && (selected.is_none() || head.w >= ALL_BUTTONS_FROM * sketch.em) {
         head = buttons::pill(sketch, head, if is_phone { "Table" } else { "All numbers" }, "table");
         head = buttons::pill(sketch, head, if is_phone { "Anew" } else { "Start anew" }, "clear");
         head.w -= if selected.is_some() { sketch.space.large } else { 0.0 };
@@ -180,7 +197,7 @@ fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
     let previous = world.previous.as_ref().filter(|it| world.is_journey() && !it.legs.is_empty());
     let remark = match previous {
         Some(previous) => ["(before: ", &frame.time(previous.outcome().median), ")"].concat(),
-        None if world.is_journey() && selected.is_none() && !world.setup.legs.is_empty() => {
+        None if has_buttons(frame) && selected.is_none() && !world.setup.legs.is_empty() => {
             "Press a bar to change it.".into()
         }
         None => String::new(),
@@ -244,7 +261,8 @@ impl Waterfall<'_> {
         sketch.label(both.on_patch(), Place::inside(room));
     }
 
-    fn step(&self, sketch: &mut Sketch, row: Area, leg: &Leg, share: Share) {
+    /// Draws a step with its caption. Returns its bar.
+    fn step(&self, sketch: &mut Sketch, row: Area, leg: &Leg, share: Share) -> Area {
         let bar = self.bar(sketch, row, share.start, share.took);
         paint(sketch, bar, leg, share, leg.colour());
         let (times, mut said) = (number(leg.count), self.frame.time(share.took));
@@ -264,6 +282,7 @@ impl Waterfall<'_> {
             None => vec![leg.label.clone()],
         };
         self.caption(sketch, row, bar, &names, &said, is_awaited(share).then(|| leg.colour()));
+        bar
     }
 
     fn there_and_back(&self, sketch: &mut Sketch, row: Area, leg: &Leg, each: f64) {
