@@ -5,6 +5,8 @@
   var root = document.documentElement;
   var isOtherKind = /[?&](embed|present|speaker|handout)\b/.test(location.search);
   var place = location.hash === "#/" ? "#/index/" : location.hash;
-  var isHere = place.length <= 1 || place.indexOf("#/" + root.dataset.page + "/") === 0;
+  // The page of a deeper chapter is called TOPIC--LESSON.
+  var names = (root.dataset.page || "").split("--");
+  var isHere = place.length <= 1 || place.indexOf("#/" + names[0] + "/" + (names[1] || "")) === 0;
   if (isOtherKind || !isHere) root.removeAttribute("data-screen");
 })();

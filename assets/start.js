@@ -5,7 +5,7 @@ import { request } from "./loader.js";
 // together with the app.
 const { dataset } = document.documentElement;
 const isFigure = /[?&]embed\b/.test(location.search) || "figures" in dataset;
-const page = (location.hash || dataset.link)?.match(/^#\/?([\w-]+)/)?.[1] ?? dataset.page ?? "index";
+const page = (location.hash || dataset.link)?.match(/^#\/?([\w-]+)/)?.[1] ?? dataset.page?.split("--")[0] ?? "index";
 if (/[?&]lesson-text=/.test(location.hash)) request("own_lesson");
 if (!["index", "checked", "courses"].includes(page)) {
   const isArticle = dataset.screen === "article" || /^#\/[\w-]+\/\w/.test(location.hash);

@@ -1,6 +1,6 @@
 //! Articles, the glossary, and the checks of controls and tasks.
 
-use explainer::lesson::{StepRun, control, glossary, parse, write};
+use explainer::lesson::{Outline, StepRun, control, glossary, parse, write};
 use explainer::snapshots::Screen;
 use explainer::{Parts, View};
 use moving_parts::article::{self, Pictures, Stills};
@@ -15,28 +15,77 @@ fn every_term_has_a_definition_and_a_step_that_teaches_it() {
         let link = link::parse(&term.taught.1).0;
         let (slug, number) = link.lesson.expect(&term.name);
         let lessons = (find(&link.slug).expect(&term.name).lessons)();
-        assert!(lessons.iter().any(|it| it.slug == slug && number <= it.steps.len()), "{}", term.name);
+        let step = lessons.iter().find(|it| it.slug == slug).and_then(|it| it.steps.get(number - 1)).expect(&term.name);
+        assert!(step.is_told() || number > 1, "{} leads to the head of a chapter that skips its step", term.name);
         assert!((20..=320).contains(&term.definition.len()), "the definition of {} does not fit its card", term.name);
     }
 }
 
 #[test]
-fn an_article_has_every_step_at_its_address_with_its_stills() {
+fn every_step_s_address_has_its_figure_or_leads_on_to_the_step() {
     for topic in TOPICS.iter().filter(|topic| ["paxos", "latency"].contains(&topic.entry.meta.slug)) {
-        let mut pictures = Pictures { stills: Stills::Drawn, files: Vec::new() };
-        let html = article::write(topic, &mut pictures);
-        for lesson in (topic.entry.lessons)() {
-            for step in 0..lesson.steps.len() {
-                let place = address::in_article(&link::write(&lesson.link(step)));
-                let (_, id) = place.split_once('#').unwrap();
-                assert_eq!(html.matches(&format!(" id=\"{id}\"")).count(), 1, "{place}");
+        let (slug, mut pictures) = (topic.entry.meta.slug, Pictures { stills: Stills::Drawn, files: Vec::new() });
+        let pages = article::write(topic, &mut pictures);
+        for lesson in Outline::of((topic.entry.lessons)()).chapters() {
+            let page = pages.iter().find(|page| page.name == address::page_of(slug, lesson)).unwrap();
+            for (index, step) in lesson.steps.iter().enumerate() {
+                let id = format!("/{slug}/{}.{}", lesson.slug, index + 1);
+                for html in [&pages[0].html, &page.html] {
+                    assert_eq!(html.matches(&format!(" id=\"{id}\"")).count(), 1, "{id}");
+                }
+                let leads_to = |to: String| pages[0].html.contains(&format!("\"{to}\" class=\"forward\" id=\"{id}\""));
+                if !step.is_told() {
+                    assert!(index == 0 || leads_to(link::write(&lesson.link(index))), "{id}");
+                    continue;
+                }
+                assert!(page.name == slug || leads_to(format!("{}.html#{id}", page.name)), "{id}");
                 for file in [format!("stills{id}.svg"), format!("stills{id}-phone.svg")] {
                     let (_, still) = pictures.files.iter().find(|(name, _)| *name == file).expect(&file);
-                    assert!(html.contains(&file) && still.contains("dark){:root{--b:#1a1d22;"), "{file}");
+                    assert!(page.html.contains(&file) && still.contains("dark){:root{--b:#1a1d22;"), "{file}");
                     roxmltree::Document::parse(still).expect(&file);
                 }
             }
         }
+    }
+}
+
+#[test]
+fn the_headline_topics_have_their_answer_in_short() {
+    for topic in moving_parts::front::figures::HEADLINES.iter().map(|headline| headline.figure.topic) {
+        assert!(Outline::of((find(topic).unwrap().lessons)()).in_short.is_some(), "{topic}");
+    }
+}
+
+const WITH_GUESS: &str = "# A\n\n- Format: 2\n\n## B\n\n- Run: `#/quorum?w=1&r=1&do=1ms:write(1,x)`\n- Until: 60ms\n\
+    - Control: `n=2|3` Two | Three\n- Article: no question\n- Guess: `n=2` How many\n  copies?\n\
+    - Guess from: `copies` none `0` | 2 | 3\n- Guess reply: Now {copies}.\n- Not yet: `copies > 2` Too many.\n\
+    - Not yet: Try again.\n\nRead:\n\n- Article: the paper\n- Guess: what it says";
+
+#[test]
+fn the_lines_for_an_article_are_written_back_and_are_text_elsewhere() {
+    let read = parse(WITH_GUESS, "").unwrap();
+    assert!(read.steps[0].text.ends_with("- Article: the paper\n- Guess: what it says"));
+    assert_eq!(read.steps[0].staging.guess, "`n=2` How many copies?");
+    assert_eq!(parse(&write(&read), "").unwrap(), read);
+}
+
+#[test]
+fn a_guess_or_a_toggle_that_cannot_work_is_named() {
+    let faults = |text: &str| {
+        let step = parse(text, "").unwrap().steps.remove(0);
+        StepRun::new(&quorum::ENTRY, &step).faults(&step).concat()
+    };
+    assert_eq!(faults(WITH_GUESS), "");
+    for (right, wrong, says) in [
+        ("`n=2` How", "`m=2` How", "in the guess, m"),
+        ("`n=2` How", "How", "write the change and the question"),
+        ("`copies` none", "`copys` none", "no figure “copys”"),
+        ("none `0`", "none", "two to four answers"),
+        ("Two | Three", "Two", "a label for each value"),
+        ("n=2|3", "n=2|4", "the run’s own value, 3"),
+    ] {
+        let said = faults(&WITH_GUESS.replacen(right, wrong, 1));
+        assert!(said.contains(says), "{wrong}: {said}");
     }
 }
 
@@ -62,8 +111,8 @@ fn the_values_of_a_choice_can_have_labels() {
     assert_eq!(labels, ["On", "Off: unsafe", "Adopt a reported value", "A vote is also a promise"]);
 
     let topic = TOPICS.iter().find(|topic| topic.entry.meta.slug == "paxos").unwrap();
-    let html = article::write(topic, &mut Pictures { stills: Stills::Drawn, files: Vec::new() });
-    assert!(html.contains("value=\"promise\">Off</button>"));
+    let pages = article::write(topic, &mut Pictures { stills: Stills::Drawn, files: Vec::new() });
+    assert!(pages.iter().any(|page| page.html.contains("value=\"promise\">Off</button>")));
 }
 
 #[test]
@@ -102,16 +151,11 @@ fn a_control_or_a_task_that_cannot_work_is_named() {
 }
 
 #[test]
-fn deeper_lessons_come_last_and_after_the_recap() {
-    let mut deeper_in_all = 0;
+fn deeper_lessons_come_after_the_main_way() {
     for topic in TOPICS {
-        let (main, deeper) = explainer::lesson::by_depth((topic.entry.lessons)());
-        let slug = topic.entry.meta.slug;
+        let (slug, Outline { main, deeper, .. }) = (topic.entry.meta.slug, Outline::of((topic.entry.lessons)()));
         assert!(!main.is_empty() && deeper.iter().all(|it| it.depth == explainer::lesson::Depth::Deeper), "{slug}");
-        assert!(deeper.iter().all(|it| it.recap.is_empty()), "{slug}: the recap is read before deeper lessons");
-        deeper_in_all += deeper.len();
     }
-    assert!(deeper_in_all > 0);
 }
 
 #[test]
@@ -151,8 +195,11 @@ fn every_article_has_an_opening_controls_tasks_scenarios_and_a_recap() {
     for topic in TOPICS {
         let (slug, lessons) = (topic.entry.meta.slug, (topic.entry.lessons)());
         let steps = || lessons.iter().flat_map(|lesson| lesson.steps);
-        assert!(lessons.iter().all(|lesson| !lesson.opening.is_empty()), "{slug}: a lesson has no opening");
-        assert!(lessons.iter().any(|lesson| !lesson.recap.is_empty()), "{slug} has no recap");
+        assert!(
+            Outline::of(lessons).chapters().all(|lesson| !lesson.opening.is_empty()),
+            "{slug}: a lesson has no opening"
+        );
+        assert!(Outline::of(lessons).main.iter().any(|lesson| !lesson.recap.is_empty()), "{slug} has no recap");
         assert!(steps().filter(|step| step.task.is_some()).count() >= 2, "{slug} has too few tasks");
         assert!(steps().filter(|step| !step.staging.scenario.is_empty()).count() >= 3, "{slug} has too few scenarios");
         let with_controls = steps().filter(|step| !step.controls.is_empty()).count();

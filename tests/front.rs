@@ -76,11 +76,11 @@ fn every_link_from_a_lesson_s_run_to_another_explainer_opens() {
 
 #[test]
 fn every_title_and_search_term_finds_its_page() {
-    let file = index::write();
+    let file = index::write().unwrap();
     let pages = search::read(&file).expect("an index");
     let finds = |query: &str, link: &str| {
         assert!(
-            search::search(&pages, query).iter().any(|hit| hit.page.link == link),
+            search::search(&pages, query).hits.iter().any(|hit| hit.page.link == link),
             "“{query}” does not find {link}"
         );
     };
@@ -96,9 +96,9 @@ fn every_title_and_search_term_finds_its_page() {
 
 #[test]
 fn questions_find_their_lesson_first() {
-    let file = index::write();
+    let file = index::write().unwrap();
     let pages = search::read(&file).expect("an index");
-    let first = |query: &str| search::search(&pages, query).first().map_or("", |hit| hit.page.link);
+    let first = |query: &str| search::search(&pages, query).hits.first().map_or("", |hit| hit.page.link);
     for (query, link) in [
         ("thundering herd", "#/cache?lesson=stampede"),
         ("R + W > N", "#/quorum?lesson=majority"),
@@ -112,9 +112,6 @@ fn questions_find_their_lesson_first() {
         ("", ""),
         ("what is the", ""),
         ("banana bread recipe", ""),
-        ("java memory leak", ""),
-        ("css grid layout", ""),
-        ("git merge conflict", ""),
         ("缓存 <😀>", ""),
     ] {
         assert_eq!(first(query), link, "{query}");
@@ -122,8 +119,34 @@ fn questions_find_their_lesson_first() {
 }
 
 #[test]
+fn a_word_that_finds_nothing_is_ignored_and_named() {
+    let file = index::write().unwrap();
+    let pages = search::read(&file).expect("an index");
+    for (query, topic, ignored) in [
+        ("kafka rebalance takes forever", "kafka", ""),
+        ("kafka rebalance on Wednesdays xyzzy", "kafka", "wednesdays xyzzy"),
+        ("etcdserver: no leader", "raft", "etcdserver"),
+    ] {
+        let found = search::search(&pages, query);
+        assert_eq!((found.hits[0].page.topic, &*found.ignored.join(" ")), (topic, ignored), "{query}");
+    }
+    for query in ["java memory leak", "css grid layout", "git merge conflict"] {
+        let found = search::search(&pages, query);
+        assert!(found.hits.is_empty() || !found.ignored.is_empty(), "“{query}” is not taught here");
+    }
+}
+
+#[test]
+fn a_course_is_found() {
+    let file = index::write().unwrap();
+    let pages = search::read(&file).expect("an index");
+    let course = moving_parts::learning::course::fragment_of_ours("interview");
+    assert!(search::search(&pages, "interview").hits.iter().take(3).any(|hit| hit.address() == course));
+}
+
+#[test]
 fn a_hit_opens_the_step_that_answers() {
-    let file = index::write();
+    let file = index::write().unwrap();
     let pages = search::read(&file).expect("an index");
     for (query, link) in [
         ("GCRA", "#/rate-limiting?lesson=bucket.5"),
@@ -141,15 +164,15 @@ fn a_hit_opens_the_step_that_answers() {
         ("X-RateLimit headers", "#/rate-limiting?lesson=clients.5"),
         ("A bucket and a burst", "#/rate-limiting?lesson=bucket.1"),
     ] {
-        assert_eq!(search::search(&pages, query)[0].link(), link, "{query}");
+        assert_eq!(search::search(&pages, query).hits[0].link(), link, "{query}");
     }
 }
 
 #[test]
 fn a_product_that_no_step_names_opens_the_real_systems() {
-    let file = index::write();
+    let file = index::write().unwrap();
     let pages = search::read(&file).expect("an index");
-    let address = |query: &str| search::search(&pages, query)[0].address();
+    let address = |query: &str| search::search(&pages, query).hits[0].address();
     assert_eq!(address("Mesos"), "batch.html#/batch/real-systems");
     assert_eq!(address("GCRA"), "rate-limiting.html#/rate-limiting/bucket.5");
 }
@@ -267,12 +290,12 @@ const KNOWN_TERMS: &[(&str, &str)] = &[
 
 #[test]
 fn terms_of_system_design_find_their_topic_among_the_first_three() {
-    let file = index::write();
+    let file = index::write().unwrap();
     let pages = search::read(&file).expect("an index");
     let mut missed = Vec::new();
     for &(topic, terms) in KNOWN_TERMS {
         for term in terms.split(", ") {
-            let hits = search::search(&pages, term);
+            let hits = search::search(&pages, term).hits;
             if !hits.iter().take(3).any(|hit| link::parse(&hit.link()).0.slug == topic) {
                 missed.push((term, topic));
             }

@@ -1,57 +1,90 @@
-//! The end of an article: what to remember, what real systems do, terms, sources, and the ways on.
+//! The end of an article: what to remember, deeper chapters, what real systems do, terms, sources, and the ways on.
 
 use super::pictures::emblem;
-use super::{ENDING, all_topics, listed};
-use crate::explainers::find;
+use super::{DEEPER, ENDING, all_topics, listed, outline};
+use crate::front::paths::ARROW;
 use crate::markup::top_bar::neighbours;
 use crate::markup::{Html, Words, address, button, div, fragment, icon, link, tag, thumbnail};
-use explainer::lesson::{IN_PRACTICE, RECAP, glossary};
+use explainer::lesson::{IN_PRACTICE, RECAP, glossary, timing};
 use explainer::prose::blocks::{Block, blocks};
 use explainer::prose::{Piece, pieces};
-use explainer::{AGREES_WITH, Entry, Lesson, Meta, Registration};
+use explainer::{AGREES_WITH, Entry, Lesson, Registration};
 use std::collections::BTreeSet;
 
-/// Closes the main way.
-pub fn summary(entry: &Entry) -> Html {
-    tag("section").class("part ending").attr("id", &address::id(entry.meta.slug, ENDING)).children([
-        tag("h2").text(RECAP),
-        recap(entry),
-        tag("h2").attr("id", &address::id(entry.meta.slug, address::REAL_SYSTEMS)).text(IN_PRACTICE),
-        in_practice(entry),
-    ])
-}
-
-pub fn ending(topic: &Registration) -> Html {
-    let (entry, meta) = (topic.entry, topic.entry.meta);
-    let sources = meta.sources.iter().map(|it| tag("li").child(link(it.url).attr("rel", "noreferrer").text(it.what)));
+/// The band that closes the main way: its recap, and the deeper chapters.
+pub fn of_main_way(topic: &Registration) -> Html {
+    let (entry, slug, outline) = (topic.entry, topic.entry.meta.slug, outline(topic.entry));
+    let [_, next] = neighbours(&all_topics(), listed(topic));
+    let onward = div("ways-out").children([
+        link(&address::article(next.slug)).class("go-on next-topic").text("Next: ").text(next.title).child(icon(ARROW)),
+        link(&["#/", slug].concat()).text("Explore the whole simulator ›"),
+    ]);
+    let summary = div("summary").children(recap(slug, outline.main)).child(onward);
     tag("section")
-        .class("part ending")
-        .children(terms((entry.lessons)()))
-        .children([
-            tag("h2").class("kicker").text("Sources"),
-            tag("ol").class("sources").children(sources),
-            ways_on(entry),
-        ])
-        .children(find(neighbours(&all_topics(), listed(topic))[1].slug).map(|next| next_topic(next.meta)))
+        .class("band")
+        .attr("id", &address::id(slug, ENDING))
+        .child(summary)
+        .children(cards(entry, outline.deeper.iter()))
 }
 
-/// Each lesson's recap beside its thumbnail. A topic without any has its claim.
-fn recap(entry: &Entry) -> Html {
-    let (slug, lessons) = (entry.meta.slug, (entry.lessons)());
-    let line = |file: String, words: Html| tag("li").child(thumbnail(&file)).child(div("prose").child(words));
-    let of_lesson = |it: &Lesson| {
-        Some(line(address::step_thumbnail(slug, it.slug, emblem(it)?), Words::default().blocks(it.recap)))
+/// The same for a deeper chapter, which offers the others.
+pub fn of_chapter(entry: &Entry, lesson: &Lesson) -> Html {
+    let slug = entry.meta.slug;
+    let back = link(&address::on_page(slug, ENDING)).class("go-on").text("Back to ").text(entry.meta.title);
+    let summary = div("summary").children(recap(slug, std::slice::from_ref(lesson))).child(div("ways-out").child(back));
+    let others = outline(entry).deeper.iter().filter(|other| other.slug != lesson.slug);
+    tag("section").class("band").child(summary).children(cards(entry, others))
+}
+
+fn emblem_of(topic: &str, lesson: &Lesson) -> Html {
+    thumbnail(&address::step_thumbnail(topic, lesson.slug, emblem(lesson)))
+}
+
+fn recap(topic: &str, lessons: &[Lesson]) -> Option<Html> {
+    let line = |it: &Lesson| {
+        tag("li").child(emblem_of(topic, it)).child(div("prose").child(Words::default().blocks(it.recap)))
     };
-    let mut lines = Vec::from_iter(lessons.iter().filter_map(of_lesson));
-    if lines.is_empty() {
-        lines.push(line(address::topic_thumbnail(slug), tag("p").text(entry.meta.claim)));
-    }
-    tag("ul").class("bare recap").children(lines)
+    let lines = Vec::from_iter(lessons.iter().filter(|lesson| !lesson.recap.is_empty()).map(line));
+    (!lines.is_empty())
+        .then(|| fragment().child(tag("h2").text(RECAP)).child(tag("ul").class("bare recap").children(lines)))
 }
 
-fn in_practice(entry: &Entry) -> Html {
+fn cards(entry: &Entry, lessons: impl Iterator<Item = &'static Lesson>) -> Option<Html> {
+    let meta = entry.meta;
+    let card = |lesson: &Lesson| {
+        let way = link(&address::article(&address::page_of(meta.slug, lesson))).attr("data-leads-to", lesson.slug);
+        let minutes = tag("small").text(&format!(" {} min", timing::minutes(lesson, meta.pace)));
+        tag("li").child(way.children([emblem_of(meta.slug, lesson), tag("span").text(lesson.title), minutes]))
+    };
+    let cards = Vec::from_iter(lessons.map(card));
+    let nav = tag("nav").class("deeper").label(DEEPER).child(tag("h2").class("kicker").text(DEEPER));
+    (!cards.is_empty()).then(|| nav.child(tag("ul").class("bare").children(cards)))
+}
+
+/// What a reader may look up after the page with these lessons.
+pub fn appendix(entry: &Entry, page: &str, lessons: &[Lesson]) -> Html {
+    let meta = entry.meta;
+    let sources = meta.sources.iter().map(|it| tag("li").child(link(it.url).attr("rel", "noreferrer").text(it.what)));
+    let list = |title, lines: Vec<String>| {
+        let items = tag("ul").children(lines.iter().map(|line| tag("li").text(line)));
+        (!lines.is_empty()).then(|| fold(title, items))
+    };
+    tag("section")
+        .class("column appendix")
+        .attr("id", &address::id(meta.slug, &address::real_systems(page)))
+        .children(in_practice(lessons))
+        .children(terms(lessons))
+        .children(list(
+            "Where this model is simpler than real systems",
+            meta.simplified.iter().map(|it| it.to_string()).collect(),
+        ))
+        .children(list(AGREES_WITH, meta.agreements()))
+        .children([fold("Sources", tag("ol").class("sources").children(sources)), ways_on(entry, lessons)])
+}
+
+fn in_practice(lessons: &[Lesson]) -> Option<Html> {
     let mut all = Vec::new();
-    for block in (entry.lessons)().iter().flat_map(|lesson| blocks(lesson.in_practice)) {
+    for block in lessons.iter().flat_map(|lesson| blocks(lesson.in_practice)) {
         match (all.last_mut(), block) {
             (Some(Block::Table(rows)), Block::Table(more)) if rows.first() == more.first() => {
                 rows.extend(more.into_iter().skip(1))
@@ -59,17 +92,8 @@ fn in_practice(entry: &Entry) -> Html {
             (_, block) => all.push(block),
         }
     }
-    let list = |title, lines: Vec<String>| {
-        let items = tag("ul").children(lines.iter().map(|line| tag("li").text(line)));
-        (!lines.is_empty()).then(|| fold(title, items).flag("open", all.is_empty()))
-    };
-    fragment()
-        .child(div("prose practice").children(all.iter().map(|block| Words::default().block(block))))
-        .children(list(AGREES_WITH, entry.meta.agreements()))
-        .children(list(
-            "Where this model is simpler than real systems",
-            entry.meta.simplified.iter().map(|it| it.to_string()).collect(),
-        ))
+    let text = div("prose practice").children(all.iter().map(|block| Words::default().block(block)));
+    (!all.is_empty()).then(|| fragment().child(tag("h2").text(IN_PRACTICE)).child(text))
 }
 
 fn fold(title: &str, content: Html) -> Html {
@@ -88,31 +112,17 @@ fn terms(lessons: &[Lesson]) -> Option<Html> {
     (!names.is_empty()).then(|| fold("The terms of this article", list))
 }
 
-fn ways_on(entry: &Entry) -> Html {
+fn ways_on(entry: &Entry, lessons: &[Lesson]) -> Html {
     const SLIDERS: &str = "M3 7h3m4 0h11M3 17h11m4 0h3M6 7a2 2 0 1 0 0-.1M14 17a2 2 0 1 0 0-.1";
     const SCREEN: &str = "M4 4h16v12H4zM12 16v4M8 20h8";
     const BRACKETS: &str = "M8 6l-6 6 6 6M16 6l6 6-6 6";
     let way = |frame: Html, sign, name, about| {
         frame.child(tag("b").child(icon(sign)).text(name)).child(tag("span").text(about))
     };
-    let first =
-        (entry.lessons)().first().map(|lesson| link::write(&lesson.link(lesson.first_step()))).unwrap_or_default();
+    let first = lessons.first().map(|lesson| link::write(&lesson.link(lesson.first_step()))).unwrap_or_default();
     tag("nav").class("ways-on").label("Ways on").children([
         way(link(&["#/", entry.meta.slug].concat()), SLIDERS, "Explore", "The whole simulator, with every setting."),
         way(link(&["?present", &first].concat()), SCREEN, "Present", "This page as slides, one figure at a time."),
         way(button("to-share"), BRACKETS, "Embed", "Any figure, live, in a page of your own."),
     ])
-}
-
-fn next_topic(next: &Meta) -> Html {
-    let words = tag("div").children([
-        tag("p").class("kicker").text("Next topic"),
-        tag("h2").text(next.title),
-        tag("p").class("soft").text(next.question),
-        tag("span").class("read-on").text("Read on →"),
-    ]);
-    link(&address::article(next.slug))
-        .class("next-topic")
-        .child(thumbnail(&address::topic_thumbnail(next.slug)))
-        .child(words)
 }

@@ -1,7 +1,10 @@
-//! Writes a topic's article from its lessons. Only the build runs this; `web::screens::article` brings it to life.
+//! Writes a topic's article from its lessons: a page for the main way, and one for each deeper chapter. Only the build runs
+//! this; `web::screens::article` brings it to life.
 
 mod compact;
+mod contents;
 mod ending;
+mod opening;
 mod pictures;
 mod section;
 
@@ -9,15 +12,25 @@ pub use compact::svg_in_both_themes;
 pub use pictures::{Pictures, Stills};
 
 use crate::explainers::TOPICS;
-use crate::markup::top_bar::{CHEVRON, Depth, Topic, top_bar};
-use crate::markup::{Html, Words, address, div, fragment, icon, link, main_of, tag, written_page};
-use explainer::lesson::{RECAP, by_depth, timing};
+use crate::markup::top_bar::{Depth, Topic, top_bar};
+use crate::markup::{Html, Words, address, button, div, link, main_of, tag, written_page};
+use explainer::lesson::{Outline, timing};
 use explainer::words::count;
-use explainer::{Entry, Lesson, Registration};
+use explainer::{Entry, Lesson, Registration, prose};
 
 /// The name of the article's recap in addresses.
 const ENDING: &str = "remember";
 const DEEPER: &str = "Going deeper";
+
+pub struct Page {
+    /// The name of its file, without the ending.
+    pub name: String,
+    pub title: String,
+    pub description: String,
+    pub minutes: u32,
+    /// The content between its `address::MARKS`.
+    pub html: String,
+}
 
 fn listed(topic: &Registration) -> Topic {
     Topic { slug: topic.entry.meta.slug, title: topic.entry.meta.title, shelf: topic.listing.shelf }
@@ -27,93 +40,106 @@ fn all_topics() -> Vec<Topic> {
     TOPICS.iter().map(|topic| listed(topic)).collect()
 }
 
-/// The article between its `address::MARKS`. Its pictures, and those of the topic's scenarios, go to `pictures`.
-pub fn write(topic: &Registration, pictures: &mut Pictures) -> String {
-    let (entry, meta, lessons) = (topic.entry, topic.entry.meta, (topic.entry.lessons)());
-
-    let opening = match lessons.first().map(|lesson| lesson.opening).filter(|text| !text.is_empty()) {
-        Some(text) => Words::default().blocks(text),
-        None => tag("p").text(meta.claim),
-    };
-    // The first lesson begins with the opening, which a reader from a course must not miss.
-    let first_id = lessons.first().map(|lesson| chapter_id(entry, lesson)).unwrap_or_default();
-    let head = div("article-head").attr("id", &first_id).children([
-        tag("p").class("kicker").text(topic.listing.shelf.title()),
-        tag("h1").attr("tabindex", "-1").text(meta.title),
-        tag("p").class("standfirst").text(meta.question),
-    ]);
-    let mut chapters = lessons.iter().enumerate().map(|(index, lesson)| chapter(entry, index, lesson, pictures));
-    let (main, deeper) = by_depth(lessons);
-    let article = tag("article")
-        .children([head, div("prose").child(opening), contents(entry)])
-        .children(chapters.by_ref().take(main.len()))
-        .child(ending::summary(entry))
-        .children((!deeper.is_empty()).then(|| crossroads(entry, deeper)))
-        .children(chapters);
-    let top = address::id(meta.slug, address::TOP);
-    let page = div("reading").children([
-        top_bar(&all_topics(), listed(topic), Depth::Read, &["#", &top].concat()),
-        main_of(meta.slug).child(article.child(ending::ending(topic))),
-    ]);
-    written_page(meta.slug, page)
+fn outline(entry: &Entry) -> Outline {
+    Outline::of((entry.lessons)())
 }
 
-/// A link to a lesson's first step leads to the head of its chapter.
-fn chapter_id(entry: &Entry, lesson: &Lesson) -> String {
-    address::id(entry.meta.slug, &address::step_name(lesson.slug, 0))
+/// The main way, then the deeper chapters. Their pictures, and those of the topic's scenarios, go to `pictures`.
+pub fn write(topic: &Registration, pictures: &mut Pictures) -> Vec<Page> {
+    pictures.add_thumbnails(topic.entry);
+    let mut pages = vec![main_way(topic, pictures)];
+    pages.extend(outline(topic.entry).deeper.iter().map(|lesson| deeper_chapter(topic, lesson, pictures)));
+    pages
 }
 
-/// Says that a reader may stop here, and what else there is.
-fn crossroads(entry: &Entry, deeper: &[Lesson]) -> Html {
-    let line = |lesson: &Lesson| tag("li").child(link(&["#", &chapter_id(entry, lesson)].concat()).text(lesson.title));
-    let words = tag("p")
-        .text("You now know the main ideas. Stop here, ")
-        .child(link(&["#/", entry.meta.slug].concat()).text("explore the whole simulator"))
-        .text(", or choose what you need:");
-    div("crossroads").children([tag("h2").text(DEEPER), words, tag("ul").children(deeper.iter().map(line))])
-}
-
-/// The list stands twice: a wide window has it in the margin, and a narrow one folded in the text.
-fn contents(entry: &Entry) -> Html {
-    let (meta, lessons) = (entry.meta, (entry.lessons)());
-    let of_lesson = |lesson: &Lesson| (chapter_id(entry, lesson), lesson.title, timing::minutes(lesson, meta.pace));
-    let last_seconds: u64 = lessons.iter().map(|it| timing::reading_seconds(&[it.recap, it.in_practice])).sum();
-    let last = (address::id(meta.slug, ENDING), RECAP, last_seconds.div_ceil(60).max(1) as u32);
-    let (main, deeper) = by_depth(lessons);
-    let parts = Vec::from_iter(main.iter().map(of_lesson).chain([last]));
-    let line = |(id, title, minutes): &(String, &str, u32)| {
-        let minutes = tag("small").text(&format!(" {minutes} min"));
-        tag("li").child(link(&["#", id].concat()).child(tag("span").text(title)).child(minutes))
-    };
-    let mut list = fragment().child(tag("ol").class("bare").children(parts.iter().map(line)));
-    if !deeper.is_empty() {
-        let lines = deeper.iter().map(|lesson| line(&of_lesson(lesson)));
-        list = list.children([tag("p").class("kicker").text(DEEPER), tag("ol").class("bare").children(lines)]);
+fn main_way(topic: &Registration, pictures: &mut Pictures) -> Page {
+    let (entry, meta, outline) = (topic.entry, topic.entry.meta, outline(topic.entry));
+    let mut chapters = div("column").child(contents::of_main_way(entry));
+    for (lesson, number) in outline.main.iter().zip(1..) {
+        let title = tag("h2").child(tag("span").text(&format!("{number} "))).text(lesson.title);
+        chapters = chapters.child(chapter(entry, lesson, title, pictures));
     }
-    let total = format!("{} min", parts.iter().map(|(_, _, minutes)| minutes).sum::<u32>());
-    let head = tag("p").class("kicker").text("Contents ").child(tag("span").text(&total));
-    let summary =
-        tag("summary").child(tag("b").text("Contents")).text(&format!(" {} · {total}", count(main.len(), "chapter")));
-    tag("nav").class("toc").label("Contents").children([
-        div("toc-margin").child(head).child(list.clone()),
-        tag("details").child(summary.child(icon(CHEVRON))).child(list),
-    ])
+    let elsewhere = outline.deeper.iter().flat_map(|it| (0..it.steps.len()).map(|index| forward(entry, it, index)));
+    let article = tag("article").children(elsewhere).children([
+        opening::first_screen(topic, pictures),
+        chapters,
+        ending::of_main_way(topic),
+        ending::appendix(entry, meta.slug, outline.main),
+    ]);
+    Page {
+        name: meta.slug.into(),
+        title: meta.title.into(),
+        description: meta.claim.into(),
+        minutes: timing::main_way_minutes(outline, meta.pace),
+        html: under_top_bar(topic, meta.slug, article),
+    }
 }
 
-fn chapter(entry: &Entry, index: usize, lesson: &'static Lesson, pictures: &mut Pictures) -> Html {
-    let title = tag("h2").child(tag("span").text(&format!("{} ", index + 1))).text(lesson.title);
-    let has_opening = index > 0 && !lesson.opening.is_empty();
-    let steps = link::write(&lesson.link(lesson.first_step()));
-    let ways = tag("p").class("chapter-ways").text("This chapter: ").children([
-        link(&steps).text("step by step"),
-        link(&["?present", &steps].concat()).text("as slides"),
-        link(&["?handout", &steps].concat()).text("as a handout"),
+fn deeper_chapter(topic: &Registration, lesson: &'static Lesson, pictures: &mut Pictures) -> Page {
+    let (entry, meta) = (topic.entry, topic.entry.meta);
+    let (name, minutes) = (address::page_of(meta.slug, lesson), timing::minutes(lesson, meta.pace));
+    let head = div("article-head").children([
+        tag("p").class("kicker").text(&format!("{DEEPER} · {}", count(minutes as usize, "minute"))),
+        tag("h1").attr("tabindex", "-1").text(lesson.title),
+        tag("p")
+            .class("builds-on")
+            .text("This builds on ")
+            .child(link(&address::article(meta.slug)).text(meta.title))
+            .text("."),
     ]);
-    let section = if index == 0 { tag("section") } else { tag("section").attr("id", &chapter_id(entry, lesson)) };
-    section
+    let article = tag("article").children([
+        div("column").child(chapter(entry, lesson, head, pictures)),
+        ending::of_chapter(entry, lesson),
+        ending::appendix(entry, &name, std::slice::from_ref(lesson)),
+    ]);
+    Page {
+        title: format!("{} · {}", lesson.title, meta.title),
+        description: prose::blocks::plain(lesson.opening.split("\n\n").next().unwrap_or_default(), &[]),
+        minutes,
+        html: under_top_bar(topic, &name, article),
+        name,
+    }
+}
+
+fn under_top_bar(topic: &Registration, page: &str, article: Html) -> String {
+    let slug = topic.entry.meta.slug;
+    let read = if page == slug { ["#", &address::id(slug, address::TOP)].concat() } else { address::article(slug) };
+    let bar = top_bar(&all_topics(), listed(topic), Depth::Read, &read);
+    written_page(page, div("reading").children([bar, main_of(slug).child(article)]))
+}
+
+/// The id of a lesson's first step is that of its chapter.
+fn step_id(entry: &Entry, lesson: &Lesson, index: usize) -> String {
+    address::id(entry.meta.slug, &address::step_name(lesson.slug, index))
+}
+
+/// Stands at the address of a step that is not on this page, and shows only if that address is asked for. The program goes
+/// on by itself; this is for readers without it.
+fn forward(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
+    let step = &lesson.steps[index];
+    let way = match index {
+        0 => link(&address::near_step(step.topic, lesson, 0)).text(lesson.title),
+        _ if step.is_told() => link(&address::near_step(step.topic, lesson, index)).text(step.title),
+        _ => link(&link::write(&lesson.link(index))).text(step.title),
+    };
+    way.class("forward").attr("id", &step_id(entry, lesson, index))
+}
+
+fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pictures) -> Html {
+    let steps = link::write(&lesson.link(lesson.first_step()));
+    let ways = tag("p").class("chapter-ways").children([
+        button("mark-done").text("Mark as done"),
+        link(&steps).text(&format!("All {} steps, with predictions", lesson.steps.len())),
+        link(&["?present", &steps].concat()).text("Slides"),
+        link(&["?handout", &steps].concat()).text("Handout"),
+    ]);
+    let skipped = (1..lesson.steps.len()).filter(|index| !lesson.steps[*index].is_told());
+    tag("section")
         .class("part")
-        .child(title)
-        .children(has_opening.then(|| div("prose").child(Words::default().blocks(lesson.opening))))
-        .children(lesson.reading_order().into_iter().map(|(index, _)| section::section(entry, lesson, index, pictures)))
+        .attr("id", &step_id(entry, lesson, 0))
+        .attr("data-chapter", lesson.slug)
+        .children(skipped.map(|index| forward(entry, lesson, index)))
+        .children([div("course-place"), head, div("prose").child(Words::default().blocks(lesson.opening))])
+        .children(lesson.told_steps().into_iter().map(|(index, _)| section::section(entry, lesson, index, pictures)))
         .child(ways)
 }

@@ -9,10 +9,10 @@ use draw::sheet::{Placed, Sheet};
 
 use draw::chart;
 use explainer::handout::{self, Plots};
-use explainer::lesson::scenarios;
+use explainer::lesson::{Depth, scenarios};
 use explainer::listing::WHOLE;
 use explainer::snapshots::{self, Screen};
-use explainer::{Lesson, Player};
+use explainer::{Entry, Lesson, Player, Step};
 
 /// The windows in which the style sheets give a figure the size of a phone's.
 const PHONES: &str = "screen and (max-width: 560px)";
@@ -31,31 +31,37 @@ pub struct Pictures {
     pub files: Vec<(String, String)>,
 }
 
-/// The step whose picture stands beside a lesson's recap, if it has one.
-pub fn emblem(lesson: &Lesson) -> Option<usize> {
-    let chosen = lesson.steps.iter().position(|step| step.staging.thumbnail.is_some());
-    (!lesson.recap.is_empty()).then(|| chosen.unwrap_or(0))
+/// The step whose picture stands for a lesson: beside its recap, and on its card.
+pub fn emblem(lesson: &Lesson) -> usize {
+    lesson.steps.iter().position(|step| step.staging.thumbnail.is_some()).unwrap_or(0)
 }
 
 impl Pictures {
-    /// Draws the last frame of a step, and returns its element.
-    pub fn add_step(&mut self, run: &mut dyn Player, lesson: &Lesson, index: usize) -> Html {
-        let step = &lesson.steps[index];
-        let is_scenario = scenarios(run.lessons()).iter().any(|it| it.lesson == lesson.slug && it.index == index);
-        if is_scenario || emblem(lesson) == Some(index) {
-            let picture = thumbnails::wordless(
-                snapshots::of_step(run, step, Screen::ARTICLE),
-                step.staging.thumbnail.unwrap_or(WHOLE),
-            );
-            self.files.push((address::step_thumbnail(step.topic, lesson.slug, index), svg_in_both_themes(&picture)));
+    /// Draws the emblems of a topic's chapters, and its scenarios.
+    pub fn add_thumbnails(&mut self, entry: &Entry) {
+        let scenarios = scenarios((entry.lessons)());
+        for lesson in (entry.lessons)() {
+            let has_emblem = !lesson.recap.is_empty() || lesson.depth == Depth::Deeper;
+            for (index, step) in lesson.steps.iter().enumerate() {
+                let is_scenario = scenarios.iter().any(|it| it.lesson == lesson.slug && it.index == index);
+                if is_scenario || has_emblem && emblem(lesson) == index {
+                    let scene = snapshots::of_step(&mut *handout::run(entry, step), step, Screen::ARTICLE);
+                    let picture = thumbnails::wordless(scene, step.staging.thumbnail.unwrap_or(WHOLE));
+                    self.files
+                        .push((address::step_thumbnail(step.topic, lesson.slug, index), svg_in_both_themes(&picture)));
+                }
+            }
         }
+    }
+
+    /// Draws the last frame of a step for a desk and a phone, and returns its element.
+    pub fn add_still(&mut self, run: &mut dyn Player, step: &Step, name: &str, screens: [Screen; 2]) -> Html {
         if self.stills == Stills::LeftOut {
             return fragment();
         }
         handout::refine(run);
-        let scenes =
-            [Screen::in_article(step), Screen::ARTICLE_PHONE].map(|screen| snapshots::of_step(run, step, screen));
-        self.add(&format!("stills/{}/{}", step.topic, address::step_name(lesson.slug, index)), scenes, &run.describe())
+        let scenes = screens.map(|screen| snapshots::of_step(run, step, screen));
+        self.add(&format!("stills/{}/{name}", step.topic), scenes, &run.describe())
     }
 
     pub fn add_charts(&mut self, mut plots: Plots, topic: &str, step: &str) -> Vec<Html> {

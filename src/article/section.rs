@@ -1,56 +1,59 @@
-//! One step in an article: its words, its question or task, and its figure. Everything has its final size, so that
+//! One step in an article: its words, its figure, and a guess or a task. Everything has its final size, so that
 //! nothing moves when the program arrives.
 
 use super::Pictures;
 use crate::markup::controls::controls;
 use crate::markup::{Html, Words, address, button, div, icon, link, prompts, tag};
 use explainer::handout::{self, Plots};
-use explainer::{Entry, Lesson, Player, Predict, Step, prose, revision};
+use explainer::lesson::{Depth, Telling, Variation};
+use explainer::snapshots::Screen;
+use explainer::{Entry, Lesson, Player, Readout, Step, revision};
 
 const PLAY: &str = "M7 5l12 7-12 7z";
-/// As long as a long verdict on a typed guess.
-const TYPED_VERDICT: &str =
-    "Your guess is too low, by a factor of about 1,000, or three orders of magnitude. The answer is 1,000 ms.";
 
 pub fn section(entry: &Entry, lesson: &'static Lesson, index: usize, pictures: &mut Pictures) -> Html {
     let (step, name) = (&lesson.steps[index], address::step_name(lesson.slug, index));
     let mut run = handout::run(entry, step);
     let readouts = if step.task.is_some() { handout::explained(entry, step).readouts() } else { run.readouts() };
-    let still = pictures.add_step(&mut *run, lesson, index);
+    let picture = frame(pictures.add_still(&mut *run, step, &name, [Screen::in_article(step), Screen::ARTICLE_PHONE]));
     let words = Words { readouts: &readouts, run: Some(&*run) };
     let (before, after) = step.texts();
-    let text = |text: &str| (!text.is_empty()).then(|| div("prose").child(words.blocks(text)));
-    let picture = div("frame").child(still).child(div("live-place")).child(div("middle"));
-    let after =
-        div("after").children(pictures.add_charts(Plots::of(entry, step), step.topic, &name)).children(text(after));
+    let mut before = div("prose").child(words.blocks(before));
+    if step.ask.is_some() && !step.told_prompt().is_empty() {
+        before = before.child(tag("p").child(words.line(step.told_prompt())));
+    }
+    let after = div("after")
+        .children(pictures.add_charts(Plots::of(entry, step), step.topic, &name))
+        .child(div("prose").children(answer(step, &readouts)).child(words.blocks(after)));
 
-    let section = tag("section").class("passage").attr("data-step", &name).flag("data-waits", step.ask.is_some());
+    let section = tag("section").class("passage").attr("data-step", &name);
     let section = if index == 0 { section } else { section.attr("id", &address::id(step.topic, &name)) };
-    let section = section.child(tag("h3").text(step.title)).children(text(before));
-    let (bar, foot) = (bar(step, &*run), foot(entry, lesson, index));
+    let heading = tag(if lesson.depth == Depth::Main { "h3" } else { "h2" }).text(step.title);
+    let section = section.child(heading).child(before);
+    let bar = div("figure-bar").children(play_button(step, &*run, &step.staging.replay)).child(controls(step, &*run));
+    let foot = foot(entry, lesson, index);
     if let Some(task) = &step.task {
         let words_of_task = div("task-words").child(prompts::task(task, words));
         let parts =
             [words_of_task, tag("figure").child(picture).child(foot), bar, prompts::task_help(task, words), after];
         return section.child(div("task").children(parts));
     }
-    let waiting = step.ask.as_ref().map(|_| skip("Your guess starts it. "));
-    let figure = tag("figure").child(picture).child(div("under").children([bar, foot]).children(waiting));
-    section.children(step.ask.as_ref().map(|ask| question(ask, words))).child(figure).child(after)
+    let figure = tag("figure").child(picture).child(div("under").children([bar, foot]));
+    section.child(figure).children(guess(entry, step, words)).child(after)
 }
 
-fn skip(words: &str) -> Html {
-    tag("p").class("skip").text(words).child(button("linkish").text("Just show me"))
+/// The still, and the place of the live picture over it.
+pub fn frame(still: Html) -> Html {
+    div("frame").child(still).child(div("live-place")).child(div("middle"))
 }
 
-/// The play button and the controls.
-fn bar(step: &Step, run: &dyn Player) -> Html {
+/// `None` if nothing moves in the step.
+pub fn play_button(step: &Step, run: &dyn Player, label: &str) -> Option<Html> {
     let has_motion = run.plays() && step.end() > step.link().at.unwrap_or(0);
-    let play = match &*step.staging.replay {
+    has_motion.then(|| match label {
         "" => button("replay").label("Play").child(icon(PLAY)),
         label => button("replay pill").child(icon(PLAY)).text(label),
-    };
-    div("figure-bar").children(has_motion.then_some(play)).child(controls(step, run))
+    })
 }
 
 fn foot(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
@@ -61,22 +64,33 @@ fn foot(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
     div("figure-foot").child(div("fact-place")).children(reset).child(explore.text("Open in Explore ›"))
 }
 
-fn question(ask: &Predict, words: Words) -> Html {
-    let key = ask.truth(words.readouts).map(|truth| ask.words(&truth)).unwrap_or_default();
-    // The reply has room for the longest that it can become.
-    let longest_option = ask.options.iter().map(|(label, _)| *label).max_by_key(|label| label.len());
-    let remark =
-        ask.remarks.iter().map(|it| prose::plain(it, words.readouts)).max_by_key(String::len).unwrap_or_default();
-    let longest = longest_option.map(|label| {
-        if remark.is_empty() { format!("The answer is “{label}”.") } else { format!("Not “{label}”. {remark}") }
-    });
-    div("guess-card").children([
-        tag("p").class("kicker").text("Guess first"),
-        tag("p").class("ask").child(Words { readouts: &[], ..words }.line(ask.question)),
-        prompts::answers(ask),
-        div("reply")
-            .attr("data-longest", &[longest.as_deref().unwrap_or(TYPED_VERDICT), prompts::WATCH].concat())
-            .children([tag("div").attr("role", "status"), skip("No idea? ")]),
-        tag("p").class("key").text("Answer: ").text(&key),
-    ])
+/// The answer to a question in the prose, unless the explanation has that number.
+fn answer(step: &Step, readouts: &[Readout]) -> Option<Html> {
+    let ask = step.ask.as_ref()?;
+    if step.staging.telling != Telling::Whole || step.text.contains(&["{", ask.readout, "}"].concat()) {
+        return None;
+    }
+    let truth = ask.truth(readouts)?;
+    let right = truth.right.and_then(|right| ask.options.get(right)).map_or(&*truth.shown, |(label, _)| label);
+    Some(tag("p").text("The answer: ").child(tag("b").class("figure").text(right.trim_end_matches('.'))).text("."))
+}
+
+/// A light offer under the figure. The reply is hidden until the reader chooses.
+fn guess(entry: &Entry, step: &Step, words: Words) -> Option<Html> {
+    let guess = Variation::read(&step.staging).ok()??;
+    let attempt = step.with_moves(entry, &guess.moves)?;
+    let readouts = (entry.open)(&attempt.link_at(attempt.until)).0.readouts();
+    let right = guess.right(&readouts)?;
+    let options = guess
+        .options
+        .iter()
+        .enumerate()
+        .map(|(index, (label, _))| button("").flag("data-right", index == right).text(label));
+    let reply = tag("p").child(tag("b")).text(" ").child(Words { readouts: &readouts, ..words }.line(guess.reply));
+    let reply = reply.text(" ").child(button("linkish reset").text("Undo this, and read on"));
+    Some(div("guess-strip").children([
+        tag("p").child(tag("small").text("Guess, if you like ")).child(words.line(guess.question)),
+        div("options").children(options),
+        div("reply").attr("role", "status").child(reply),
+    ]))
 }

@@ -64,7 +64,7 @@ pub static HEADLINES: [Headline; 6] = [
             desk: Form { parts: &["mod-n"], ..DESK },
             phone: PHONE,
         },
-        about: "A shop spreads its products, the “keys”, over its servers.",
+        about: "A shop spreads its products, the “keys”, over its servers. Each server stands twice, to even out the shares.",
         presses: &[("Add a server", "add"), ("Crash a server", "crash(2)"), ("Add a server", "add")],
     },
     Headline {

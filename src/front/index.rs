@@ -1,15 +1,18 @@
-//! Writes the file `search.txt`: a record for each explainer, lesson and step, with the stems of its words. A
+//! Writes the file `search.txt`: a record for each explainer, lesson, step and course, with the stems of its words. A
 //! term of the glossary counts for the step that teaches it.
 
-use super::record;
 use super::search::stems;
+use super::{courses, record};
 use crate::explainers::TOPICS;
-use explainer::lesson::glossary;
+use crate::learning::{LessonRef, course};
+use crate::markup::address;
+use explainer::lesson::{Outline, glossary};
 use explainer::{Kind, Lesson, prose};
 use link::Link;
 use std::collections::BTreeSet;
+use std::io;
 
-pub fn write() -> String {
+pub fn write() -> io::Result<String> {
     let mut file = String::new();
     for topic in TOPICS {
         let entry = topic.entry;
@@ -27,18 +30,22 @@ pub fn write() -> String {
             &format!("#/{slug}"),
             meta.title,
             meta.question,
+            slug,
+            slug,
             &names,
             &unique_stems(&[meta.question]),
             &unique_stems(&words),
             "",
         ]);
-        for lesson in (entry.lessons)() {
+        for lesson in Outline::of((entry.lessons)()).chapters() {
             let (link, about) = (format!("#/{slug}?lesson={}", lesson.slug), format!("Lesson in {}", meta.title));
             let around = unique_stems(&[topic.listing.terms, &plain(&[lesson.opening, lesson.recap])]);
             file += &record(&[
                 &link,
                 lesson.title,
                 &about,
+                slug,
+                &address::page_of(slug, lesson),
                 &phrases(lesson.title, lesson.terms),
                 &unique_stems(&[meta.title]),
                 &around,
@@ -47,7 +54,19 @@ pub fn write() -> String {
             file.extend((0..lesson.steps.len()).map(|index| step_record(lesson, index)));
         }
     }
-    file
+    file.extend(courses::read(&courses::write()?).iter().flat_map(|all| &all.ours).map(course_record));
+    Ok(file)
+}
+
+fn course_record(ours: &courses::OurCourse) -> String {
+    let (title, link) = (&ours.course.title, course::fragment_of_ours(ours.name));
+    let topic = match ours.course.items().next().map(|item| &item.lesson) {
+        Some(LessonRef::Ours { topic, .. }) => topic,
+        _ => "",
+    };
+    let (about, names) =
+        (format!("Course: {}", ours.course.summary(0)), phrases(title, &format!("{}, course", ours.name)));
+    record(&[&link, title, &about, topic, "", &names, "", &unique_stems(&[&ours.course.about]), ""])
 }
 
 fn step_record(lesson: &Lesson, index: usize) -> String {
@@ -59,7 +78,8 @@ fn step_record(lesson: &Lesson, index: usize) -> String {
     texts.extend(terms.iter().map(|term| term.definition.as_str()));
     // The empty first phrase keeps these apart from the lesson's, to which the search appends them.
     let names = if names.is_empty() { String::new() } else { phrases("", &names.join(",")) };
-    record(&[step.title, &names, &unique_stems(&[step.title]), &unique_stems(&[&plain(&texts)])])
+    let page = if step.is_told() { address::page_of(step.topic, lesson) } else { String::new() };
+    record(&[step.title, &page, &names, &unique_stems(&[step.title]), &unique_stems(&[&plain(&texts)])])
 }
 
 fn plain(texts: &[&str]) -> String {

@@ -4,12 +4,14 @@
 pub mod courses;
 pub mod doors;
 pub mod figures;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod index;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod page;
 pub mod paths;
 pub mod search;
 
+#[cfg(not(target_arch = "wasm32"))]
 fn record(fields: &[&str]) -> String {
     fields.join("\t") + "\n"
 }

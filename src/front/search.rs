@@ -1,4 +1,4 @@
-//! Finds explainers and lessons for a question in a reader's own words.
+//! Finds explainers, lessons and courses for a question in a reader's own words.
 
 use super::records;
 use crate::markup::address;
@@ -22,43 +22,61 @@ const FILLERS: &str = "a about after an and are as at be best between but by can
     should so t than that the their then there this to tutorial use versus vs was we what when where which who why will \
     with work works you your fix handle happen happens really solve up yet";
 
-/// An explainer or a lesson.
+/// An explainer, a lesson or a course.
+#[derive(Default)]
 pub struct Page<'a> {
     pub link: &'a str,
     pub title: &'a str,
     pub about: &'a str,
+    /// The topic whose thumbnail stands beside it.
+    pub topic: &'a str,
+    /// The name of the written page that has it. Empty for a course, and for a step that the article skips.
+    written: &'a str,
     /// The stems in each field, in the order of `WEIGHTS`.
     fields: [Vec<&'a str>; 3],
-    /// A lesson's steps, which have only a title and fields.
+    /// A lesson's steps, which have only a title, `written` and fields.
     steps: Vec<Page<'a>>,
     /// The stems of what a lesson says about real systems. They are among its other text, too.
     in_practice: Vec<&'a str>,
 }
 
+#[derive(Default)]
+pub struct Found<'a> {
+    /// The best comes first.
+    pub hits: Vec<Hit<'a>>,
+    /// The words of the query that had to be left out to find anything.
+    pub ignored: Vec<String>,
+}
+
 pub struct Hit<'a> {
     pub page: &'a Page<'a>,
-    /// In a lesson, the index of the step that answers best.
-    step: usize,
+    /// In a lesson, the index of the step that answers best. `None`: the lesson as a whole.
+    step: Option<usize>,
     is_only_in_practice: bool,
 }
 
 impl Hit<'_> {
     pub fn link(&self) -> String {
-        if self.page.steps.is_empty() { self.page.link.into() } else { format!("{}.{}", self.page.link, self.step + 1) }
+        let number = self.step.unwrap_or(0) + 1;
+        if self.page.steps.is_empty() { self.page.link.into() } else { format!("{}.{number}", self.page.link) }
     }
 
-    /// The place of the answer in the topic's article.
+    /// The place of the answer: in an article, if that has it.
     pub fn address(&self) -> String {
-        if !self.is_only_in_practice {
-            return address::in_article(&self.link());
+        if self.is_only_in_practice {
+            return address::on_page(self.page.written, &address::real_systems(self.page.written));
         }
-        let topic = link::parse(self.page.link).0.slug;
-        [&address::article(&topic), "#", &address::id(&topic, address::REAL_SYSTEMS)].concat()
+        let found = self.step.and_then(|step| self.page.steps.get(step)).unwrap_or(self.page);
+        match (found.written, link::parse(&self.link()).0.lesson) {
+            ("", _) => self.link(),
+            (page, Some((lesson, number))) => address::on_page(page, &address::step_name(&lesson, number - 1)),
+            (page, None) => address::article(page),
+        }
     }
 
     /// The line under the title.
     pub fn about(&self) -> String {
-        let step = self.page.steps.get(self.step).filter(|_| self.step > 0);
+        let step = self.step.filter(|step| *step > 0).and_then(|step| self.page.steps.get(step));
         let heading = if self.is_only_in_practice { Some(IN_PRACTICE) } else { step.map(|step| step.title) };
         heading.map_or(self.page.about.into(), |heading| format!("{}, at “{heading}”", self.page.about))
     }
@@ -66,27 +84,19 @@ impl Hit<'_> {
 
 /// Reads the file that `index::write` makes. `None`: the text is something else.
 pub fn read<'a>(file: &'a str) -> Option<Vec<Page<'a>>> {
-    let page = |link, title, about, fields: [&'a str; 3]| Page {
-        link,
-        title,
-        about,
-        fields: fields.map(|field| field.split_ascii_whitespace().collect()),
-        steps: Vec::new(),
-        in_practice: Vec::new(),
-    };
+    let split = |field: &'a str| Vec::from_iter(field.split_ascii_whitespace());
     let mut pages = Vec::new();
     for fields in records(file) {
         match fields[..] {
-            [link, title, about, names, headings, words, in_practice] => {
-                let mut page = page(link, title, about, [names, headings, words]);
-                page.in_practice.extend(in_practice.split_ascii_whitespace());
-                page.fields[2].extend(&page.in_practice);
-                pages.push(page);
+            [link, title, about, topic, written, names, headings, words, in_practice] => {
+                let (mut fields, in_practice) = ([names, headings, words].map(split), split(in_practice));
+                fields[2].extend(&in_practice);
+                pages.push(Page { link, title, about, topic, written, fields, steps: Vec::new(), in_practice });
             }
-            [title, terms, heading, words] => {
-                let (lesson, step) = (pages.last_mut()?, page("", title, "", [terms, heading, words]));
-                lesson.fields.iter_mut().zip(&step.fields).for_each(|(all, more)| all.extend(more));
-                lesson.steps.push(step);
+            [title, written, terms, heading, words] => {
+                let (lesson, fields) = (pages.last_mut()?, [terms, heading, words].map(split));
+                lesson.fields.iter_mut().zip(&fields).for_each(|(all, more)| all.extend(more));
+                lesson.steps.push(Page { title, written, fields, ..Page::default() });
             }
             _ => return None,
         }
@@ -96,9 +106,12 @@ pub fn read<'a>(file: &'a str) -> Option<Vec<Page<'a>>> {
 
 /// The words of a text in lower case, without fillers and without endings: “caches” and “caching” become “cach”.
 pub fn stems(text: &str) -> Vec<String> {
-    let text = text.to_ascii_lowercase();
+    meaningful_words(&text.to_ascii_lowercase()).map(stem).collect()
+}
+
+fn meaningful_words(text: &str) -> impl Iterator<Item = &str> {
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
-    words.filter(|word| !word.is_empty() && FILLERS.split(' ').all(|filler| filler != *word)).map(stem).collect()
+    words.filter(|word| !word.is_empty() && FILLERS.split(' ').all(|filler| filler != *word))
 }
 
 fn stem(mut word: &str) -> String {
@@ -108,84 +121,125 @@ fn stem(mut word: &str) -> String {
     word.into()
 }
 
-/// The best pages for a query, the best first.
-pub fn search<'a>(pages: &'a [Page<'a>], query: &str) -> Vec<Hit<'a>> {
-    let mut words = stems(query);
-    words.truncate(MOST_WORDS);
-    let (mut scores, mut rarities) = (vec![0.0; pages.len()], Vec::new());
-    let mut weights_by_word = Vec::new();
-    for (i, word) in words.iter().enumerate() {
-        let weights = weights(pages, word, i + 1 == words.len());
+/// A word of a query.
+struct Word<'a> {
+    typed: &'a str,
+    stem: String,
+    is_last: bool,
+    /// What it counts in each page.
+    weights: Vec<f64>,
+    rarity: f64,
+}
+
+impl<'a> Word<'a> {
+    fn new(pages: &[Page], typed: &'a str, is_last: bool) -> Word<'a> {
+        let stem = stem(typed);
+        let weights = weights(pages, &stem, is_last);
         let found = weights.iter().filter(|weight| **weight > 0.0).count();
-        let rarity = libm::log(2.0 + pages.len() as f64 / (1 + found) as f64);
-        rarities.push(rarity);
-        for ((score, weight), page) in scores.iter_mut().zip(&weights).zip(pages) {
-            let continues_phrase = i > 0 && page.fields[0].windows(2).any(|pair| *pair == words[i - 1..=i]);
-            *score += rarity * (weight + if continues_phrase { 2.0 } else { 0.0 });
-        }
-        weights_by_word.push(weights);
+        Word { typed, stem, is_last, weights, rarity: libm::log(2.0 + pages.len() as f64 / (1 + found) as f64) }
     }
-    for (score, page) in scores.iter_mut().zip(pages) {
-        if page.fields[0].split(|stem| *stem == ",").any(|phrase| *phrase == words[..]) {
-            *score *= 1.3;
+
+    fn weights_in_steps(&self, lesson: &Page) -> Vec<f64> {
+        weights(&lesson.steps, &self.stem, self.is_last)
+    }
+}
+
+/// Finds the pages that answer the words of a query that the site knows. If there are none, it goes on with only those
+/// words that the nearest page has.
+pub fn search<'a>(pages: &'a [Page<'a>], query: &str) -> Found<'a> {
+    let query = query.to_ascii_lowercase();
+    let typed = Vec::from_iter(meaningful_words(&query).take(MOST_WORDS));
+    let mut words = Vec::from_iter(typed.iter().zip(1..).map(|(word, nth)| Word::new(pages, word, nth == typed.len())));
+    words.retain(|word| word.weights.iter().any(|weight| *weight > 0.0));
+    // A part of a query must name a subject. Otherwise any everyday word would find something.
+    let is_subject = |page: &usize| words.iter().any(|word| word.weights[*page] >= WEIGHTS[0]);
+    let nearest = ranked(&scores(pages, &words)).find(is_subject);
+    if words.len() < typed.len() && nearest.is_none() {
+        return Found::default();
+    }
+    let mut hits = answers(pages, &words);
+    if let Some(nearest) = nearest {
+        for least_weight in [0.0, WEIGHTS[2]] {
+            if hits.is_empty() {
+                words.retain(|word| word.weights[nearest] > least_weight);
+                hits = answers(pages, &words);
+            }
         }
     }
-    // A page must match a good part of the query, and come near the best page.
-    let least = scores.iter().fold(0.75 * rarities.iter().sum::<f64>(), |least, score| f64::max(least, 0.5 * score));
-    let ranks: Vec<u64> = scores.iter().map(|score| !order::sort_key(*score)).collect();
-    let best = order::sorted_indices(&ranks).into_iter().map(|i| i as usize);
-    let fits = |i: &usize| {
-        let in_page = Vec::from_iter(weights_by_word.iter().map(|weights| weights[*i]));
-        share_answered(&pages[*i], &words, &rarities, &in_page) >= LEAST_SHARE
+    let ignored = typed.iter().filter(|typed| words.iter().all(|word| word.typed != **typed));
+    Found { hits, ignored: ignored.map(|word| word.to_string()).collect() }
+}
+
+fn scores(pages: &[Page], words: &[Word]) -> Vec<f64> {
+    let stems = Vec::from_iter(words.iter().map(|word| word.stem.as_str()));
+    let score = |(index, page): (usize, &Page)| {
+        let mut score = 0.0;
+        for (i, word) in words.iter().enumerate() {
+            let continues_phrase = i > 0 && page.fields[0].windows(2).any(|pair| *pair == stems[i - 1..=i]);
+            score += word.rarity * (word.weights[index] + if continues_phrase { 2.0 } else { 0.0 });
+        }
+        let is_whole_phrase = page.fields[0].split(|stem| *stem == ",").any(|phrase| phrase == stems);
+        if is_whole_phrase { 1.3 * score } else { score }
     };
-    best.filter(|i| scores[*i] > least)
-        .filter(fits)
+    pages.iter().enumerate().map(score).collect()
+}
+
+/// The indexes of the scores, from the highest.
+fn ranked(scores: &[f64]) -> impl Iterator<Item = usize> + use<> {
+    let ranks: Vec<u64> = scores.iter().map(|score| !order::sort_key(*score)).collect();
+    order::sorted_indices(&ranks).into_iter().map(|i| i as usize)
+}
+
+/// The pages that match a good part of the words, and come near the best page.
+fn answers<'a>(pages: &'a [Page<'a>], words: &[Word]) -> Vec<Hit<'a>> {
+    let (scores, rarity) = (scores(pages, words), words.iter().map(|word| word.rarity).sum::<f64>());
+    let least = scores.iter().fold(0.75 * rarity, |least, score| f64::max(least, 0.5 * score));
+    ranked(&scores)
+        .filter(|i| scores[*i] > least && rarity_answered(pages, *i, words) >= LEAST_SHARE * rarity)
         .take(MOST_RESULTS)
-        .map(|i| Hit {
-            page: &pages[i],
-            step: best_step(&pages[i], &words, &rarities),
-            is_only_in_practice: is_only_in_practice(&pages[i], &words),
-        })
+        .map(|i| &pages[i])
+        .map(|page| Hit { page, step: best_step(page, words), is_only_in_practice: is_only_in_practice(page, words) })
         .collect()
 }
 
 /// Whether the part on real systems has the whole query, with a word that neither the title nor any step has.
-fn is_only_in_practice(lesson: &Page, words: &[String]) -> bool {
-    let is_taught = |word: &String| {
+fn is_only_in_practice(lesson: &Page, words: &[Word]) -> bool {
+    let is_taught = |word: &Word| {
         let mut fields = lesson.steps.iter().flat_map(|step| &step.fields);
-        stems(lesson.title).contains(word) || fields.any(|field| field.contains(&word.as_str()))
+        stems(lesson.title).contains(&word.stem) || fields.any(|field| field.contains(&word.stem.as_str()))
     };
-    words.iter().all(|word| lesson.in_practice.contains(&word.as_str())) && !words.iter().all(is_taught)
+    words.iter().all(|word| lesson.in_practice.contains(&word.stem.as_str())) && !words.iter().all(is_taught)
 }
 
 /// How much of a query a page has in one place: in its names and headings, and in one of its steps. Words that are
-/// scattered over a long lesson answer nothing. `in_page` is what each word counts in the whole page.
-fn share_answered(page: &Page, words: &[String], rarities: &[f64], in_page: &[f64]) -> f64 {
-    let mut found = vec![0.0; page.steps.len().max(1)];
-    for (i, (word, rarity)) in words.iter().zip(rarities).enumerate().filter(|(i, _)| in_page[*i] > 0.0) {
-        let in_steps = weights(&page.steps, word, i + 1 == words.len());
-        let is_everywhere = in_page[i] >= WEIGHTS[1] || in_steps.iter().all(|weight| *weight == 0.0);
+/// scattered over a long lesson answer nothing.
+fn rarity_answered(pages: &[Page], index: usize, words: &[Word]) -> f64 {
+    let mut found = vec![0.0; pages[index].steps.len().max(1)];
+    for word in words.iter().filter(|word| word.weights[index] > 0.0) {
+        let in_steps = word.weights_in_steps(&pages[index]);
+        let is_everywhere = word.weights[index] >= WEIGHTS[1] || in_steps.iter().all(|weight| *weight == 0.0);
         for (step, sum) in found.iter_mut().enumerate() {
             if is_everywhere || in_steps[step] > 0.0 {
-                *sum += rarity;
+                *sum += word.rarity;
             }
         }
     }
-    found.into_iter().fold(0.0, f64::max) / rarities.iter().sum::<f64>()
+    found.into_iter().fold(0.0, f64::max)
 }
 
-/// The first of the steps that have most of a query. A lesson's title asks for the lesson from its start.
-fn best_step(lesson: &Page, words: &[String], rarities: &[f64]) -> usize {
-    if stems(lesson.title) == words {
-        return 0;
+/// The step that has most of a query: among equals, the first that the article shows. A lesson's title asks for the whole
+/// lesson.
+fn best_step(lesson: &Page, words: &[Word]) -> Option<usize> {
+    if stems(lesson.title).iter().eq(words.iter().map(|word| &word.stem)) {
+        return None;
     }
     let mut scores = vec![0.0; lesson.steps.len()];
-    for (i, (word, rarity)) in words.iter().zip(rarities).enumerate() {
-        let weights = weights(&lesson.steps, word, i + 1 == words.len());
-        scores.iter_mut().zip(weights).for_each(|(score, weight)| *score += rarity * weight);
+    for word in words {
+        scores.iter_mut().zip(word.weights_in_steps(lesson)).for_each(|(score, weight)| *score += word.rarity * weight);
     }
     let best = scores.iter().copied().fold(0.0, f64::max);
-    scores.iter().position(|score| *score == best).unwrap_or(0)
+    let equals = (0..scores.len()).filter(|step| best > 0.0 && scores[*step] == best);
+    equals.min_by_key(|step| lesson.steps[*step].written.is_empty())
 }
 
 /// What a word counts in each page. The last word of a query may be incomplete. A word that no page has may have a typo.

@@ -1,12 +1,16 @@
 //! The addresses of pages and of their small pictures. A place in an article has the id `/raft/elect.2`, so its
 //! fragment scrolls there without scripts, and names the article where there is only one file.
 
+use explainer::Lesson;
+use explainer::lesson::Depth;
+
+/// Stands between topic and lesson in the name of a deeper chapter's page: `quorum--tail`.
+const CHAPTER: &str = "--";
 /// The name of an article's start, in place of a step.
 pub const TOP: &str = "read";
 /// The place behind the bar at the top of a page.
 pub const CONTENT: &str = "content";
-/// The place in an article that says what real systems do.
-pub const REAL_SYSTEMS: &str = "real-systems";
+const REAL_SYSTEMS: &str = "real-systems";
 /// The pages that are no topic's: the front page, and how the models are checked.
 pub const FRONT: &str = "index";
 pub const CHECKED: &str = "checked";
@@ -21,12 +25,40 @@ pub fn article(topic: &str) -> String {
     [topic, ".html"].concat()
 }
 
+/// The name of the page that has a lesson.
+pub fn page_of(topic: &str, lesson: &Lesson) -> String {
+    match lesson.depth {
+        Depth::Main => topic.into(),
+        Depth::Deeper => [topic, CHAPTER, lesson.slug].concat(),
+    }
+}
+
+pub fn topic_of(page: &str) -> &str {
+    page.split(CHAPTER).next().unwrap_or(page)
+}
+
+/// A place on one of a topic's pages.
+pub fn on_page(page: &str, place: &str) -> String {
+    [&article(page), "#", &id(topic_of(page), place)].concat()
+}
+
+/// The place on a page that says what real systems do.
+pub fn real_systems(page: &str) -> String {
+    page.split_once(CHAPTER).map_or(REAL_SYSTEMS.into(), |(_, lesson)| [lesson, ".", REAL_SYSTEMS].concat())
+}
+
+/// Where a step is read. If the article skips it, that is the head of its chapter.
+pub fn near_step(topic: &str, lesson: &Lesson, step: usize) -> String {
+    let is_told = lesson.steps.get(step).is_some_and(|step| step.is_told());
+    on_page(&page_of(topic, lesson), &step_name(lesson.slug, if is_told { step } else { 0 }))
+}
+
 pub fn id(topic: &str, place: &str) -> String {
     ["/", topic, "/", place].concat()
 }
 
 pub fn on_front_page(place: &str) -> String {
-    [&article(FRONT), "#", &id(FRONT, place)].concat()
+    on_page(FRONT, place)
 }
 
 /// The name of a step, which is counted from 0 here and from 1 in the name.
@@ -34,7 +66,8 @@ pub fn step_name(lesson: &str, step: usize) -> String {
     format!("{lesson}.{}", step + 1)
 }
 
-/// Where an article has what a fragment such as `#/raft` or `#/raft?lesson=elect.2` opens.
+/// Where an article has what a fragment such as `#/raft` or `#/raft?lesson=elect.2` opens. If the step is elsewhere, the
+/// article leads on to it.
 pub fn in_article(fragment: &str) -> String {
     let link = link::parse(fragment).0;
     let step = link.lesson.map(|(lesson, number)| ["#", &id(&link.slug, &step_name(&lesson, number - 1))].concat());
@@ -45,7 +78,10 @@ pub fn in_article(fragment: &str) -> String {
 pub fn as_fragment(address: &str) -> String {
     match address.split_once(".html") {
         Some((FRONT, "")) => "#/".into(),
-        Some((topic, "")) => ["#", &id(topic, TOP)].concat(),
+        Some((page, "")) => match page.split_once(CHAPTER) {
+            Some((topic, lesson)) => ["#", &id(topic, &step_name(lesson, 0))].concat(),
+            None => ["#", &id(page, TOP)].concat(),
+        },
         Some((_, fragment)) => fragment.into(),
         None => address.into(),
     }

@@ -1,6 +1,7 @@
 //! A step's controls as HTML, and the positions of sliders.
 
 use super::{Html, Words, button, div, tag};
+use explainer::lesson::control::option_after;
 use explainer::lesson::{Control, Input};
 use explainer::{Kind, Knob, Player, Step, prose};
 
@@ -12,7 +13,7 @@ pub fn controls(step: &Step, run: &dyn Player) -> Html {
     div("controls").children(step.controls.iter().map(|it| control(it, run)))
 }
 
-fn control(control: &Control, run: &dyn Player) -> Html {
+pub fn control(control: &Control, run: &dyn Player) -> Html {
     let words = Words { run: Some(run), ..Words::default() };
     let label = |usual| if control.label.is_empty() { usual } else { &*control.label };
     let name = |usual| prose::plain(label(usual), &[]);
@@ -34,6 +35,9 @@ fn control(control: &Control, run: &dyn Player) -> Html {
         Ok(Input::Stops(stops)) => slider("", [0, stops.last() as i64, stops.own as i64], stops.label(stops.own)),
         Ok(Input::Choice { index, knob, options }) => {
             frame(knob.label).child(choice(&knob, &options, run.knob(index)).label(&name(knob.label)))
+        }
+        Ok(Input::Toggle { index, options, .. }) => {
+            button("pill").text(option_after(&options, run.knob(index)).map_or("", |(_, label)| label))
         }
         Ok(Input::Button { .. }) => button("pill").text(&name("")),
         Ok(Input::Text { .. }) => {

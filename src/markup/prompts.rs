@@ -7,9 +7,6 @@ use explainer::lesson::Task;
 /// If an option has more characters than this, each option gets a line of its own.
 const SHORT_OPTION: usize = 15;
 
-/// In an article, this follows the reply to a guess, because the figure may still be out of sight.
-pub const WATCH: &str = " See\u{a0}why\u{a0}↓";
-
 pub fn answers(ask: &Predict) -> Html {
     if ask.options.is_empty() {
         let field =
@@ -32,9 +29,8 @@ pub fn task(task: &Task, words: Words) -> Html {
 /// How a task stands, its hint, and the way to its solution.
 pub fn task_help(task: &Task, words: Words) -> Html {
     let hint = tag("details").child(tag("summary").text("A hint")).child(tag("p").child(words.line(&task.hint)));
-    let hint = hint.child(button("linkish solve").text("Show a solution"));
     let state = div("row").child(tag("p").class("task-state").attr("role", "status")).child(reset_button());
-    div("task-help").child(state).child(hint)
+    div("task-help").child(state).child(hint).child(button("linkish solve").text("Skip, and show a solution"))
 }
 
 pub fn reset_button() -> Html {

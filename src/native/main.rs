@@ -76,12 +76,7 @@ fn main() -> ExitCode {
                 return ExitCode::FAILURE;
             }
         }
-        ["search", query] => {
-            let file = front::index::write();
-            for hit in front::search::search(&front::search::read(&file).unwrap_or_default(), query) {
-                print_line!("{} {}", hit.link(), hit.page.title);
-            }
-        }
+        ["search", query] => return or_fail(print_found(query)),
         ["article", slug, dir] => return or_fail(pages::refresh(slug, Path::new(dir))),
         ["front", dir] => return or_fail(write_front(Path::new(dir))),
         ["posters", dir] => {
@@ -99,8 +94,21 @@ fn or_fail(result: io::Result<()>) -> ExitCode {
     result.inspect_err(|error| eprintln!("{error}")).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
 }
 
+fn print_found(query: &str) -> io::Result<()> {
+    let file = front::index::write()?;
+    let pages = front::search::read(&file).unwrap_or_default();
+    let found = front::search::search(&pages, query);
+    if !found.ignored.is_empty() {
+        eprintln!("Ignored: {}", found.ignored.join(", "));
+    }
+    for hit in found.hits {
+        print_line!("{} {}", hit.link(), hit.page.title);
+    }
+    Ok(())
+}
+
 fn write_front(dir: &Path) -> io::Result<()> {
-    let files = [("search.txt", front::index::write()), ("courses.txt", front::courses::write()?)];
+    let files = [("search.txt", front::index::write()?), ("courses.txt", front::courses::write()?)];
     let in_dir = |error| io::Error::other(format!("{}: {error}", dir.display()));
     files.iter().try_for_each(|(name, text)| std::fs::write(dir.join(name), text)).map_err(in_dir)
 }

@@ -1,7 +1,6 @@
 //! Writes the site's pages, each from index.html with its own content, and the sitemap.
 
-use explainer::Entry;
-use explainer::lesson::{by_depth, timing};
+use explainer::lesson::Outline;
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{REGISTRY, TOPICS};
 use moving_parts::front::courses;
@@ -18,8 +17,8 @@ const BARE: &str = "app.html";
 const NO_REPOSITORY: &str = "<meta name=\"repository\" content=\"\">";
 
 /// What a page shows before the program runs.
-struct Content {
-    name: &'static str,
+struct Content<'a> {
+    name: &'a str,
     /// The style sheet's name for this kind of page.
     screen: &'static str,
     html: String,
@@ -70,18 +69,25 @@ pub fn write(index: &Path, dir: &Path, Addresses { url, repository }: Addresses,
     }
     for topic in TOPICS {
         let meta = topic.entry.meta;
-        let (title, file) = (format!("{} · Moving Parts", meta.title), format!("{}.html", meta.slug));
-        let words = HeadMetadata { title: &title, claim: meta.claim, file: &file, card: meta.slug, alt: meta.question };
         // A new topic has no card yet, and takes the site's.
         let cards = [explainer::topic_folder(meta.slug).join("card.png"), dir.join("cards/moving-parts.png")];
         if let Some(card) = cards.iter().find(|card| card.is_file()) {
             fs::create_dir_all(dir.join("cards"))?;
             fs::copy(card, dir.join(format!("cards/{}.png", meta.slug)))?;
         }
-        let html = with_pictures(dir, stills, |pictures| article::write(topic, pictures))?;
-        let content = Content { name: meta.slug, screen: "article", html };
-        let end_of_head = [&learning_resource(topic.entry, url), "</head>"].concat();
-        fs::write(dir.join(&file), page(&index, &words, url, Some(content))?.replacen("</head>", &end_of_head, 1))?;
+        for written in with_pictures(dir, stills, |pictures| article::write(topic, pictures))? {
+            let (title, file) = (format!("{} · Moving Parts", written.title), address::article(&written.name));
+            let words = HeadMetadata {
+                title: &title,
+                claim: &written.description,
+                file: &file,
+                card: meta.slug,
+                alt: meta.question,
+            };
+            let end_of_head = [&learning_resource(&written, meta.question, url), "</head>"].concat();
+            let content = Content { name: &written.name, screen: "article", html: written.html };
+            fs::write(dir.join(&file), page(&index, &words, url, Some(content))?.replacen("</head>", &end_of_head, 1))?;
+        }
     }
     Ok(())
 }
@@ -91,29 +97,28 @@ fn repository_meta(repository: &str) -> String {
 }
 
 /// An article as schema.org describes it to search engines.
-fn learning_resource(entry: &Entry, url: &str) -> String {
-    let (meta, lessons) = (entry.meta, (entry.lessons)());
-    let minutes: u32 = by_depth(lessons).0.iter().map(|lesson| timing::minutes(lesson, meta.pace)).sum();
-    let address = (!url.is_empty()).then(|| ("url", [url, &address::article(meta.slug)].concat()));
+fn learning_resource(page: &article::Page, question: &str, url: &str) -> String {
+    let address = (!url.is_empty()).then(|| ("url", [url, &address::article(&page.name)].concat()));
     let facts = [
         ("@context", "https://schema.org"),
         ("@type", "LearningResource"),
-        ("name", meta.title),
-        ("description", meta.claim),
-        ("teaches", meta.question),
+        ("name", &page.title),
+        ("description", &page.description),
+        ("teaches", question),
         ("learningResourceType", "interactive article"),
         ("interactivityType", "mixed"),
         ("inLanguage", "en"),
-        ("timeRequired", &format!("PT{minutes}M")),
+        ("timeRequired", &format!("PT{}M", page.minutes)),
     ];
     let facts = facts.map(|(name, text)| (name, text.to_string())).into_iter().chain(address);
-    let json = |text: String| text.replace('\\', "\\\\").replace('"', "\\\"").replace('<', "\\u003c");
+    let json =
+        |text: String| text.replace('\\', "\\\\").replace('"', "\\\"").replace('<', "\\u003c").replace('\n', " ");
     let facts = String::from_iter(facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))));
     format!("<script type=\"application/ld+json\">{{{facts}\"isAccessibleForFree\":true}}</script>\n")
 }
 
-/// Returns the HTML that `write` makes, and saves its pictures.
-fn with_pictures(dir: &Path, stills: Stills, write: impl FnOnce(&mut Pictures) -> String) -> io::Result<String> {
+/// Returns what `write` makes, and saves its pictures.
+fn with_pictures<T>(dir: &Path, stills: Stills, write: impl FnOnce(&mut Pictures) -> T) -> io::Result<T> {
     let mut pictures = Pictures { stills, files: Vec::new() };
     let html = write(&mut pictures);
     for (name, picture) in pictures.files {
@@ -129,18 +134,26 @@ pub fn refresh(slug: &str, dir: &Path) -> io::Result<()> {
     let topic = TOPICS.iter().find(|topic| topic.entry.meta.slug == slug);
     let topic = topic.ok_or_else(|| io::Error::other(format!("“{slug}” is not a topic")))?;
     let stills = if dir.join("stills").exists() { Stills::Drawn } else { Stills::LeftOut };
-    let file = dir.join(address::article(slug));
-    let page = fs::read_to_string(&file)?;
-    let html = with_pictures(dir, stills, |pictures| article::write(topic, pictures))?;
-    fs::write(file, replace_between(&page, MARKS[0], "\n</body>", &html)?)
+    let main_way = fs::read_to_string(dir.join(address::article(slug)))?;
+    for written in with_pictures(dir, stills, |pictures| article::write(topic, pictures))? {
+        let file = dir.join(address::article(&written.name));
+        // A chapter that has just gone deeper has no page yet.
+        let [old, new] = [slug, &written.name].map(|name| format!("data-page=\"{name}\""));
+        let page = fs::read_to_string(&file).unwrap_or_else(|_| main_way.replacen(&old, &new, 1));
+        fs::write(file, replace_between(&page, MARKS[0], "\n</body>", &written.html)?)?;
+    }
+    Ok(())
 }
 
 /// A sitemap must have full addresses.
 fn sitemap(url: &str) -> String {
-    let files = [String::new(), address::article(CHECKED)]
-        .into_iter()
-        .chain(REGISTRY.iter().map(|entry| address::article(entry.meta.slug)));
-    let lines = String::from_iter(files.map(|file| format!("<url><loc>{}{file}</loc></url>\n", escaped(url))));
+    let mut files = vec![String::new(), address::article(CHECKED)];
+    for entry in REGISTRY {
+        let (slug, deeper) = (entry.meta.slug, Outline::of((entry.lessons)()).deeper);
+        files.push(address::article(slug));
+        files.extend(deeper.iter().map(|lesson| address::article(&address::page_of(slug, lesson))));
+    }
+    let lines = String::from_iter(files.iter().map(|file| format!("<url><loc>{}{file}</loc></url>\n", escaped(url))));
     let head = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>";
     format!("{head}\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{lines}</urlset>\n")
 }
@@ -237,14 +250,17 @@ mod tests {
         let text = sitemap("https://x.org/a&b/");
         let map = roxmltree::Document::parse(&text).expect("XML");
         let all = Vec::from_iter(map.descendants().filter(|it| it.has_tag_name("loc")).filter_map(|it| it.text()));
-        assert_eq!(all.len(), REGISTRY.len() + 2);
+        assert_eq!(all.iter().filter(|file| !file.contains("--")).count(), REGISTRY.len() + 2);
+        assert!(all.contains(&"https://x.org/a&b/quorum--tail.html"));
         assert!(all.contains(&"https://x.org/a&b/") && all.contains(&"https://x.org/a&b/paxos.html"));
     }
 
     #[test]
     fn every_article_is_described_in_valid_json() {
         for entry in REGISTRY {
-            let script = learning_resource(entry, "https://x.org/");
+            let [name, title, description] = [entry.meta.slug, entry.meta.title, entry.meta.claim].map(String::from);
+            let page = article::Page { name, title, description, minutes: 1, html: String::new() };
+            let script = learning_resource(&page, entry.meta.question, "https://x.org/");
             let json = script.split_once('>').unwrap().1.split('<').next().unwrap();
             let data: serde_json::Value = serde_json::from_str(json).unwrap();
             assert_eq!(data["description"], entry.meta.claim);

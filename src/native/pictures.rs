@@ -24,7 +24,8 @@ pub fn draw(arguments: &[String]) -> Option<String> {
     let (mut player, bad) = (find(&wanted.slug)?.open)(&wanted);
     bad.iter().for_each(|bad| eprintln!("{}: {}", bad.part, bad.why));
     let keys: Vec<&str> = rest.get(1).map_or(Vec::new(), |words| words.split(',').collect());
-    let parts = if keys == ["all"] { Parts::ALL } else { Parts::named(player.parts(), &keys) };
+    let parts =
+        if keys == ["all"] { Parts::ALL.with_buttons(player.parts()) } else { Parts::named(player.parts(), &keys) };
     let view = View { follow: player.follow(), parts, ..size(room)? };
     let scene = match rest.first().map(String::as_str) {
         Some("diagram") => player.diagram(&view)?,

@@ -56,6 +56,8 @@ enum Role {
 fn purpose<'a>(name: &str, slugs: &[&'a str]) -> (Role, Option<&'a str>) {
     let (folder, rest) = name.split_once('/').unwrap_or(("", name));
     let stem = rest.split(['/', '.']).next().unwrap_or_default();
+    // The page of a deeper chapter is `TOPIC--LESSON.html`.
+    let stem = stem.split("--").next().unwrap_or(stem);
     let slug = [EXTRAS, "-light", "-dark"].iter().fold(stem, |stem, end| stem.trim_end_matches(end)).replace('_', "-");
     let is_module = name.ends_with(".wasm");
     let topic = slugs.iter().copied().find(|known| *known == slug);
@@ -116,6 +118,7 @@ mod tests {
         assert_eq!(of("posters/cap-dark.svg"), (Role::Post, Some("cap")));
         assert_eq!(of("charts/cap/strong.2-x.svg"), (Role::Site, Some("cap")));
         assert_eq!(of("search.html"), (Role::Site, Some("search")));
+        assert_eq!(of("hash-ring--copies.html"), (Role::Site, Some("hash-ring")));
         assert_eq!(of("search.txt"), (Role::Site, None), "the index of the site's search");
         assert_eq!(of("checked.html"), (Role::Site, None));
     }

@@ -121,7 +121,16 @@ const STYLE_SOURCES: [(&str, &[&str]); 2] = [
     (STYLE, &["loading.css", "app.css", "page.css", "words.css"]),
     (
         SITE_STYLE,
-        &["top-bar.css", "explore.css", "article.css", "front.css", "learning.css", "workbench.css", "board.css"],
+        &[
+            "top-bar.css",
+            "explore.css",
+            "article.css",
+            "article-ends.css",
+            "front.css",
+            "learning.css",
+            "workbench.css",
+            "board.css",
+        ],
     ),
 ];
 

@@ -27,6 +27,9 @@ impl Screen {
     /// A figure of an article on a desk, and on a phone. `assets/article.css` has the same sizes.
     pub const ARTICLE: Screen = Screen { name: "article", width: 760.0, height: 460.0, text: 14.0 };
     pub const ARTICLE_PHONE: Screen = Screen { name: "article-phone", width: 390.0, height: 360.0, text: 14.0 };
+    /// The picture of an article's first screen, on a desk and on a phone.
+    pub const OPENING: [Screen; 2] =
+        [Screen::ARTICLE, Screen { name: "opening-phone", height: 320.0, ..Screen::ARTICLE_PHONE }];
     /// The picture on a task's card in an article.
     pub const TASK: Screen = Screen { name: "task", width: 560.0, height: 420.0, text: 14.0 };
     /// A lesson that is presented at 1280 × 720 px.

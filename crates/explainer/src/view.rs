@@ -8,8 +8,19 @@ use sim::Micros;
 pub struct Part {
     /// The name that lessons use for the part.
     pub key: &'static str,
-    /// The label of the button that shows the part.
+    /// The label of the button that shows the part. Empty if only steps ask for it.
     pub label: &'static str,
+}
+
+impl Part {
+    /// A part without a button. With it, a step chooses what the note speaks of, or hides what is idle.
+    pub const fn for_steps(key: &'static str) -> Part {
+        Part { key, label: "" }
+    }
+
+    pub fn has_button(&self) -> bool {
+        !self.label.is_empty()
+    }
 }
 
 /// A set of optional parts of the picture, stored by their indexes in `Drawing::PARTS`.
@@ -41,6 +52,12 @@ impl Parts {
 
     pub const fn of_bits(bits: u32) -> Parts {
         Parts(bits)
+    }
+
+    /// Those of the set that a reader can switch off.
+    pub fn with_buttons(self, all: &[Part]) -> Parts {
+        let others = all.iter().enumerate().filter(|(_, part)| !part.has_button());
+        others.fold(self, |parts, (place, _)| parts.with(place, false))
     }
 
     /// The set of optional parts that have these keys.

@@ -5,7 +5,7 @@ use draw::svg::svg;
 use draw::theme::Theme;
 use explainer::Registration;
 use explainer::handout::{self, Truth};
-use explainer::lesson::library;
+use explainer::lesson::{Outline, library};
 use explainer::{Neighbour, Parts, Player, View};
 use link::Link;
 
@@ -198,8 +198,7 @@ pub fn no_lesson_says_a_unit_twice(topic: &Registration) {
 
 pub fn every_lesson_has_four_to_nine_steps_and_a_question(topic: &Registration) {
     let entry = topic.entry;
-    let lessons = (entry.lessons)();
-    for lesson in lessons {
+    for lesson in Outline::of((entry.lessons)()).chapters() {
         let least = if lesson.is_introduction() { 2 } else { 4 };
         assert!((least..=9).contains(&lesson.steps.len()), "{} must have {least} to 9 steps", lesson.file);
         assert!(lesson.steps.iter().any(|step| step.ask.is_some()), "{} asks nothing", lesson.file);
@@ -284,7 +283,7 @@ pub fn every_action_in_the_picture_is_also_a_button(topic: &Registration) {
 pub fn every_door_in_a_picture_is_also_a_link(topic: &Registration) {
     for LessonStep { step, place, .. } in steps(topic) {
         let (mut player, _) = open(topic, step.state);
-        let view = View { parts: Parts::ALL, ..View::sized(815.0, 560.0) };
+        let view = View { parts: Parts::ALL.with_buttons(player.parts()), ..View::sized(815.0, 560.0) };
         let related = player.related();
         for scene in [Some(player.scene(&view)), player.diagram(&view)].into_iter().flatten() {
             for door in scene.hits().filter_map(|(_, hit)| hit.door()) {

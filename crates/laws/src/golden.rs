@@ -4,6 +4,7 @@
 use crate::files;
 use draw::scene::Shape;
 use explainer::Registration;
+use explainer::lesson::Outline;
 use explainer::snapshots::{self, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -29,10 +30,10 @@ fn listed(snapshot: &Snapshot) -> String {
     snapshot.heading() + "\n" + &String::from_iter(counts.into_iter().map(line))
 }
 
-/// The end of the first lesson and of the last one, on a desk and on a phone.
+/// The end of the first chapter and of the last one, on a desk and on a phone.
 fn is_kept_whole(topic: &Registration, snapshot: &Snapshot) -> bool {
     let lessons = (topic.entry.lessons)();
-    lessons.first().into_iter().chain(lessons.last()).any(|lesson| {
+    lessons.first().into_iter().chain(Outline::of(lessons).chapters().last()).any(|lesson| {
         let name = |screen| format!("{}.{}-{screen}", lesson.slug, lesson.steps.len());
         ["desk", "phone"].map(name).contains(&snapshot.name)
     })

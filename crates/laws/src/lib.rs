@@ -1,6 +1,7 @@
 //! The tests that every topic has to pass. A topic's `tests/main.rs` calls `suite!`.
 
 pub mod agreement;
+pub mod article;
 pub mod bad_inputs;
 pub mod digests;
 pub mod facts;
@@ -48,6 +49,11 @@ pub const LAWS_OF_STEPS: &[shared_runs::Law] = named![
     screen::no_step_tells_its_answer_before_the_question,
     screen::every_question_has_its_readout,
     screen::every_lesson_begins_with_little_to_see,
+    article::the_first_screen_has_three_sentences_and_one_thing_to_press,
+    article::the_main_way_is_short,
+    article::a_chapter_has_a_figure_and_at_most_one_guess,
+    article::what_a_text_points_at_is_drawn,
+    article::a_missed_task_says_why,
     pictures::every_picture_fits_and_has_its_labels_clear,
 ];
 

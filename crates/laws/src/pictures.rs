@@ -77,7 +77,7 @@ impl Faults {
                 let first = View { parts: player.first_parts(), ..screen.view() };
                 let moment = if nth == 0 { Moment::AtRest } else { Moment::InMotion };
                 self.check_labels(&player.scene(&first), moment, &place);
-                let with_all_parts = player.scene(&View { parts: Parts::ALL, ..first });
+                let with_all_parts = player.scene(&View { parts: Parts::ALL.with_buttons(player.parts()), ..first });
                 self.check_labels(&with_all_parts, Moment::InMotion, &(place + " with all parts"));
             }
         }

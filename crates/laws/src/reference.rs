@@ -62,7 +62,10 @@ fn reference(topic: &Registration) -> String {
         charts.map(|chart| (chart.key, chart.title)).collect()
     });
     text += &named("Optional parts of the picture", &["name", "label"], &|run| {
-        run.parts().iter().map(|part| (part.key, part.label.into())).collect()
+        run.parts()
+            .iter()
+            .map(|part| (part.key, if part.has_button() { part.label } else { "only for steps" }.into()))
+            .collect()
     });
     let mut things = BTreeMap::new();
     for run in &runs {

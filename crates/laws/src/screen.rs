@@ -1,16 +1,16 @@
 //! Laws for lessons on one screen: the picture shows what the text is about, is large enough to read, and does not give
 //! the answer away.
 
-use crate::steps::steps;
+use crate::steps::{LessonStep, steps};
 use draw::scene::{Scene, Shape};
 use explainer::Registration;
 use explainer::fact::{evidence, reveals_answer};
-use explainer::lesson::{Attempt, Input};
+use explainer::lesson::{Attempt, Control, Input};
 use explainer::snapshots::{self, Screen};
 use explainer::{Gutters, Knob, Parts, View, prose};
 use std::collections::BTreeSet;
 
-fn assert_none(wrong: Vec<String>) {
+pub(crate) fn assert_none(wrong: Vec<String>) {
     assert!(wrong.is_empty(), "{} faults:\n{}", wrong.len(), wrong.join("\n"));
 }
 
@@ -46,24 +46,34 @@ pub(crate) fn fault(scene: &Scene, Screen { width, height, text, .. }: Screen) -
     None
 }
 
+/// The runs at both ends of a slider, or with each choice.
+pub(crate) fn extremes(at: &LessonStep, control: &Control) -> Vec<Attempt> {
+    let changed = |change: &dyn Fn(&mut Attempt)| {
+        let mut attempt = at.step.attempt();
+        change(&mut attempt);
+        attempt
+    };
+    let set = |knob: Knob, value| changed(&|it| it.set(knob.key, &knob.write(value)));
+    match control.input(at.begun().schema()) {
+        Ok(Input::Slider { knob, .. }) => vec![set(knob, knob.range().0), set(knob, knob.range().1)],
+        Ok(Input::Choice { knob, options, .. } | Input::Toggle { knob, options, .. }) => {
+            options.iter().map(|(value, _)| set(knob, *value)).collect()
+        }
+        Ok(Input::Stops(stops)) => [0, stops.last()].map(|end| changed(&|it| stops.choose(end, it))).into(),
+        _ => Vec::new(),
+    }
+}
+
 /// At both ends of a slider and with each choice, the run keeps its actions and the picture can be read. Not all of these
 /// pictures are the same.
 pub fn every_control_changes_its_picture(topic: &Registration) {
     let mut wrong = Vec::new();
     for at in steps(topic) {
         for control in &at.step.controls {
-            let changed = |change: &dyn Fn(&mut Attempt)| {
-                let mut attempt = at.step.attempt();
-                change(&mut attempt);
-                attempt
-            };
-            let set = |knob: Knob, value| changed(&|it| it.set(knob.key, &knob.write(value)));
-            let attempts = match control.input(at.begun().schema()) {
-                Ok(Input::Slider { knob, .. }) => vec![set(knob, knob.range().0), set(knob, knob.range().1)],
-                Ok(Input::Choice { knob, options, .. }) => options.iter().map(|(value, _)| set(knob, *value)).collect(),
-                Ok(Input::Stops(stops)) => [0, stops.last()].map(|end| changed(&|it| stops.choose(end, it))).into(),
-                _ => continue,
-            };
+            let attempts = extremes(&at, control);
+            if attempts.is_empty() {
+                continue;
+            }
             let mut pictures = BTreeSet::new();
             for attempt in attempts {
                 let (mut player, bad) = (topic.entry.open)(&attempt.link_at(attempt.until));
@@ -94,7 +104,7 @@ pub fn every_explainer_fits_the_place_it_has_in_explore(topic: &Registration) {
         for at in [player.now(), end / 2, end] {
             player.seek(at);
             for room in EXPLORE {
-                for parts in [Parts::NONE, Parts::ALL] {
+                for parts in [Parts::NONE, Parts::ALL.with_buttons(player.parts())] {
                     let view = View { parts, ..room.view() };
                     if let Some(why) = fault(&player.scene(&view), room) {
                         wrong.push(format!("{}?{opening} at {at}, {room:?}, {parts:?}: {why}", entry.meta.slug));
@@ -210,7 +220,7 @@ pub fn every_question_has_its_readout(topic: &Registration) {
 pub fn every_lesson_begins_with_little_to_see(topic: &Registration) {
     const MOST: usize = 24;
     let mut wrong = Vec::new();
-    for at in steps(topic).filter(|at| at.number == 1) {
+    for at in steps(topic).filter(|at| at.number == 1 && !at.lesson.is_in_short()) {
         let mut player = at.begun();
         let scene = snapshots::of_step(&mut *player, at.step, Screen::DESK);
         let labels = scene.shapes().filter(|shape| matches!(shape, Shape::Text { .. })).count();

@@ -15,7 +15,7 @@ use crate::web::tools::authoring::dropping;
 use crate::web::{loading, worker};
 
 use crate::learning::course;
-use crate::markup::address::{CHECKED, FRONT};
+use crate::markup::address::{self, CHECKED, FRONT};
 use crate::web::state::{Host, OpenedLink, PageState, open_link};
 use explainer::lesson::own;
 use gloo_events::EventListener;
@@ -35,22 +35,44 @@ pub fn start() {
     mount_to_body(app);
 }
 
+/// The topic of the page's own file, or the name of a page that has none.
+fn own_topic() -> Option<String> {
+    browser::own_page().map(|page| address::topic_of(&page).into())
+}
+
+/// Whether one of the written pages of a topic is shown.
+fn is_reading(topic: &str) -> bool {
+    address::topic_of(&written::shown()) == topic
+}
+
+/// Whether the written page that is shown is the one for the address, which asks for one of `topic`'s.
+fn is_already_shown(topic: &str) -> bool {
+    if topics::find(topic).is_none() {
+        return is_reading(topic);
+    }
+    if link::is_empty(&browser::fragment()) {
+        browser::own_page() == Some(written::shown())
+    } else {
+        written::has_target()
+    }
+}
+
 /// Parses the link in the URL fragment. On an explainer's own page, such as `kafka.html`, an empty fragment selects
 /// that explainer, and on a page that has only figures, its own link.
 fn link_in_address() -> (Link, Vec<Complaint>) {
     let fragment = browser::fragment();
     let fragment = browser::of_page("data-link").filter(|_| link::is_empty(&fragment)).unwrap_or(fragment);
-    match browser::own_page().filter(|name| link::is_empty(&fragment) && topics::find(name).is_some()) {
+    match own_topic().filter(|name| link::is_empty(&fragment) && topics::find(name).is_some()) {
         Some(slug) => (Link { slug, ..Link::default() }, Vec::new()),
         None => link::parse(&fragment),
     }
 }
 
-/// The written page that the address asks for: by a fragment such as `#/raft/elect.2`, or by being that page's file.
+/// The topic or other written page that the address asks for: by a fragment such as `#/raft/elect.2`, or by being that page's file.
 fn wanted_page() -> Option<&'static str> {
     let fragment = browser::fragment();
     let name = match link::is_empty(&fragment) {
-        true => browser::own_page().unwrap_or(FRONT.into()),
+        true => own_topic().unwrap_or(FRONT.into()),
         false if fragment.trim_start_matches('#') == "/" => FRONT.into(),
         false => link::parse(&fragment).0.slug.split_once('/')?.0.into(),
     };
@@ -154,8 +176,12 @@ fn app() {
         let listener = EventListener::new(&window, "hashchange", move |_| {
             let wanted = wanted_page();
             // Within a written page, the browser scrolls by itself.
-            if wanted.is_some_and(written::is_shown) {
+            if wanted.is_some_and(is_already_shown) {
                 return;
+            }
+            // A page that has been brought to life cannot be bound a second time.
+            if wanted.is_some() {
+                written::remove();
             }
             let (link, bad) = link_in_address();
             let can_stay = !arrival::take_is_anew() && bad.is_empty() && wanted.is_none();
@@ -174,9 +200,9 @@ fn app() {
             open_page.set(None);
             let wanted = wanted_page();
             // “Explore” in an article leads back to the run that the reader has left.
-            let is_from_article = frame::kind() == Kind::Page && written::is_shown(&link.slug);
+            let is_from_article = frame::kind() == Kind::Page && is_reading(&link.slug);
             let link = is_from_article.then(|| explored::instead_of(&link)).flatten().unwrap_or(link);
-            if !wanted.is_some_and(written::is_shown) {
+            if !wanted.is_some_and(is_reading) {
                 written::remove();
             }
             match wanted {

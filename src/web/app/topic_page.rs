@@ -78,7 +78,9 @@ fn bar(page: PageState, card: &'static Card, lesson: Option<&'static Lesson>) ->
     let bar = site::with_local_links(built(markup));
     bar.find(".switch a").attr("href", move || {
         let place = page.lesson.place.get().or(page.lesson.waiting.get()).filter(|place| place.lesson.own.is_none());
-        Some(site::article_href(&place.map_or(card.slug.into(), |place| link::write(&place.lesson.link(place.step)))))
+        Some(site::href(
+            &place.map_or(address::article(card.slug), |it| address::near_step(card.slug, it.lesson, it.step)),
+        ))
     });
     // Data that no link can carry lives only in this page, so the article then opens in another tab.
     let would_lose_data = move || page.with_settings(0, |player| player.left_out().is_some()) == Some(true);

@@ -207,6 +207,11 @@ pub fn go_to(fragment: &str) {
     }
 }
 
+/// Like `go_to`, but Back skips the current address.
+pub fn redirect_to(fragment: &str) {
+    let _ = window().map(|window| window.location().replace(fragment));
+}
+
 pub fn print() {
     let _ = window().map(|window| window.print());
 }

@@ -20,8 +20,18 @@ fn root() -> El {
     body().find("[data-written]")
 }
 
-pub fn is_shown(name: &str) -> bool {
-    root().read("data-written") == name
+/// The name of the page that is shown; empty if there is none.
+pub fn shown() -> String {
+    root().read("data-written")
+}
+
+fn target() -> Option<web_sys::Element> {
+    web_sys::window()?.document()?.get_element_by_id(browser::fragment().trim_start_matches('#'))
+}
+
+/// Whether the page that is shown has the place that the address names, and not just the way to it.
+pub fn has_target() -> bool {
+    target().is_some_and(|place| place.class_name() != "forward")
 }
 
 pub fn remove() {
@@ -33,7 +43,7 @@ pub fn remove() {
 
 /// Requests the content of `NAME.html` at once, unless it is here. `None` if it cannot be loaded.
 pub fn load(name: &str) -> impl Future<Output = Option<Written>> + use<> {
-    let request = (!is_shown(name)).then(|| browser::text_of(&address::article(name)));
+    let request = (shown() != name).then(|| browser::text_of(&address::article(name)));
     async move {
         let Some(request) = request else { return Some(Written::InPage) };
         Some(Written::Fetched(request.await?.split_once(MARKS[0])?.1.split_once(MARKS[1])?.0.into()))
@@ -54,9 +64,10 @@ impl Written {
 
 /// Puts content into a page that came without it, and goes where the browser would have gone.
 fn insert(html: &str) {
-    let (root, Some(window)) = (parsed(html), web_sys::window()) else { return };
+    remove();
+    let root = parsed(html);
     body().child(root.clone());
-    let place = window.document().and_then(|it| it.get_element_by_id(browser::fragment().trim_start_matches('#')));
+    let place = target();
     let heading = place.as_ref().or(root.node()).and_then(|it| it.query_selector("h1, h2, h3").ok()?);
     El::from(heading).attr("tabindex", "-1").focus();
     match (LEFT_AT.get(), place) {

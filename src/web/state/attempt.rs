@@ -37,6 +37,13 @@ impl PageState {
         self.attempt_anew(&|attempt| attempt.set(key, value));
     }
 
+    /// Plays the step from its start with another value of a setting.
+    pub fn replay_with_setting(&self, key: &str, value: &str) {
+        let Some(mut attempt) = self.attempt() else { return };
+        attempt.set(key, value);
+        self.restart_step(Some(attempt));
+    }
+
     /// Computes the run anew with a change. A run that plays goes on; any other shows at once what comes of it.
     pub fn attempt_anew(&self, change: &dyn Fn(&mut Attempt)) {
         let Some(mut attempt) = self.attempt() else { return };

@@ -176,15 +176,20 @@ impl PageState {
 
     /// Plays the current step to its end after some time, unless the reader does something first.
     pub fn play_step_after(&self, ms: u32) {
-        let page = *self;
         if self.step_end() <= self.now() {
             return;
         }
         if ms == 0 || browser::reduced_motion() || self.still() {
             return self.play_step(self.step_end());
         }
+        self.start_step_after(ms);
+    }
+
+    /// Does after some time what the step's play button does, unless the reader does something first.
+    pub fn start_step_after(&self, ms: u32) {
+        let page = *self;
         self.clock.waits_ms.set(Some(ms));
-        self.edit(|inner| inner.playback.wait = Some(Timeout::new(ms, move || page.play_step(page.step_end()))));
+        self.edit(|inner| inner.playback.wait = Some(Timeout::new(ms, move || page.play_lesson_step())));
     }
 
     pub fn stop_waiting(&self) {

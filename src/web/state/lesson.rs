@@ -164,13 +164,12 @@ impl PageState {
     pub fn phase(&self) -> Phase {
         self.lesson.place.get();
         let answered = self.lesson.answer.get().is_some();
-        if self.step_here().is_none_or(|(_, step)| step.ask.is_none()) {
+        if self.question().is_none() {
             return Phase::Explained;
         }
         match answered {
             false => Phase::Unanswered,
-            // In an article, the explanation stands below the figure, and the reader decides when to go there.
-            true if self.lesson.is_explained.get() || self.host == Host::Article => Phase::Explained,
+            true if self.lesson.is_explained.get() => Phase::Explained,
             true => Phase::PlayingAnswer,
         }
     }
@@ -184,7 +183,15 @@ impl PageState {
     /// The current step's question, if it is still unanswered.
     pub fn open_question(&self) -> Option<&'static Predict> {
         let open = self.lesson.answer.get_untracked().is_none() && !self.lesson.altered.get_untracked();
-        self.step_here().and_then(|(_, step)| step.ask.as_ref()).filter(|_| open)
+        if open { self.question() } else { None }
+    }
+
+    /// The current step's question. An article asks none, because reading never waits.
+    fn question(&self) -> Option<&'static Predict> {
+        match self.host {
+            Host::Window => self.step_here()?.1.ask.as_ref(),
+            Host::Article => None,
+        }
     }
 
     /// The readouts at the end of the current step. They are computed once, in a separate run.
@@ -209,10 +216,7 @@ impl PageState {
         self.forget_refusal();
         self.lesson.answer.set(Some(answer));
         self.note_explained();
-        // An article plays a figure when it is in view.
-        if self.host == Host::Window {
-            self.play_step_after(0);
-        }
+        self.play_step_after(0);
     }
 
     /// Plays the current step, from its beginning if it has ended. If its question is still open, the step shows the

@@ -7,8 +7,8 @@ use crate::web::dom::frame;
 use crate::web::dom::storage::{self, Store};
 use crate::web::dom::ui::effect;
 use crate::web::state::{Answer, PageState, Phase, Place};
-use explainer::Predict;
 use explainer::fact::is_close;
+use explainer::{Lesson, Predict};
 use leptos::prelude::untrack;
 use link::frame::Kind;
 use std::cell::{Cell, RefCell};
@@ -61,6 +61,7 @@ pub fn record_progress(page: PageState) {
         }
         if place.is_last() {
             storage::ask_to_persist(|| {});
+            note_finished(place.lesson, true);
         }
         note_step(place);
         if phase == Phase::Explained {
@@ -72,14 +73,20 @@ pub fn record_progress(page: PageState) {
 pub fn note_step(place: Place) {
     change_progress(|progress| {
         let visit = visit(progress, place);
-        visit.is_finished |= place.is_last();
         // A question that a later version has dropped could never be got right.
         visit.missed.retain(|missed| place.lesson.steps.get(missed.step).is_some_and(|step| step.ask.is_some()));
     });
 }
 
+pub fn note_finished(lesson: &'static Lesson, is_finished: bool) {
+    change_progress(|progress| {
+        let step = progress.of(&LessonRef::of(lesson)).map_or(0, |visit| visit.step);
+        visit(progress, Place { lesson, step }).is_finished = is_finished;
+    });
+}
+
 /// Notes the reader's prediction, if they have made one.
-pub fn note_answer(page: PageState) {
+fn note_answer(page: PageState) {
     let Some((place, ask)) = page.step_here().and_then(|(place, step)| Some((place, step.ask.as_ref()?))) else {
         return;
     };

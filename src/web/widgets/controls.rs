@@ -5,8 +5,8 @@ use crate::web::dom::browser;
 use crate::web::dom::signal::State;
 use crate::web::dom::ui::{El, Row, effect, el, key, key_of, target_of, value_of};
 use crate::web::state::{PageState, Phase};
-use explainer::lesson::control::with_typed;
-use explainer::lesson::{Input, Stops};
+use explainer::lesson::control::{option_after, with_typed};
+use explainer::lesson::{Input, Stops, shortfall};
 use explainer::{Step, prose};
 use leptos::prelude::{StoredValue, WithValue};
 use wasm_bindgen::JsCast;
@@ -36,6 +36,13 @@ pub fn bind(root: &El, page: PageState, step: &'static Step) {
                     let value = option.value();
                     option.pressed(move || knob.write(setting(index)) == value).on("click", choose);
                 }
+            }
+            Ok(Input::Toggle { index, knob, options }) => {
+                let next = move || option_after(&options, setting(index)).cloned().unwrap_or_default();
+                let label = next.clone();
+                element
+                    .text(move || label().1)
+                    .on("click", move |_| page.replay_with_setting(knob.key, &knob.write(next().0)));
             }
             Ok(Input::Button { action }) => {
                 element.on("click", move |_| page.try_act(action, &prose::plain(&control.label, &[])));
@@ -101,7 +108,7 @@ fn bind_handles(element: &El, page: PageState) {
     });
 }
 
-/// Binds `.task-help` within `root`. `is_solved` becomes true when the goal is met, and stays so.
+/// Binds `.task-help` within `root`. `is_solved` becomes true when the goal is met or skipped, and stays so.
 pub fn bind_task(root: &El, page: PageState, step: &'static Step, is_solved: State<bool>) {
     let verdict = State::new(None);
     effect(move || {
@@ -112,10 +119,15 @@ pub fn bind_task(root: &El, page: PageState, step: &'static Step, is_solved: Sta
     });
     root.find(".task-state").flag("data-done", move || verdict.get() == Some(true)).text(move || match verdict.get() {
         Some(true) => "Done: this run meets the goal.".into(),
-        Some(false) => "Not yet.".into(),
+        Some(false) => {
+            let why = page.with_readouts(0, |run| shortfall::explain(step, run)).flatten();
+            why.map_or("Not yet.".into(), |why| ["Not yet: ", &why].concat())
+        }
         None => String::new(),
     });
     transport::bind_reset(root.find(".task-help .reset"), page, root.find(".task-help summary"));
-    root.find(".solve")
-        .on("click", move |_| page.restart_step(page.entry_of(step).and_then(|entry| step.solution(entry))));
+    root.find(".solve").on("click", move |_| {
+        is_solved.set(true);
+        page.restart_step(page.entry_of(step).and_then(|entry| step.solution(entry)));
+    });
 }

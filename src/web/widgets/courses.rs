@@ -1,15 +1,14 @@
-//! Opening a course's lessons, and the way from one to the next.
+//! Opening a course's lessons, and finding the reader's course.
 
 use crate::front::courses::{self, Courses};
 use crate::learning::LessonRef;
-use crate::learning::course::{self, Course, Item, NAME_KEY, TEXT_KEY, duration};
+use crate::learning::course::{self, Course, Item, NAME_KEY, TEXT_KEY};
 use crate::markup::address;
 use crate::web::dom::site;
-use crate::web::dom::ui::{El, div, el, p};
+use crate::web::dom::ui::{El, div};
 use crate::web::loading::{self, LoadingPart, Missing, When, load_once};
 use crate::web::state::progress::{change_progress, read_progress};
 use crate::web::state::way_back::{self, WayBack};
-use explainer::Lesson;
 use std::sync::OnceLock;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
@@ -58,29 +57,18 @@ fn course_at(fragment: &str, all: &Courses) -> Option<Course> {
     course::read(&text, &all.lessons).ok()
 }
 
-/// Ends a chapter that is a lesson of the reader's course. Without it, they would read on and lose the course.
-pub fn after_chapter(lesson: &Lesson) -> Option<El> {
-    let ((_, fragment), lesson) = (read_progress().course?, LessonRef::of(lesson));
+/// Builds something from the reader's course and the fragment that opens it. `None` if they have no course.
+pub fn with_readers_course(build: impl Fn(&Course, &str) + 'static) -> Option<El> {
+    let (_, fragment) = read_progress().course?;
     let wanted = fragment.clone();
     let course = move || -> LoadingPart<_, Missing> {
         let wanted = wanted.clone();
         Box::pin(async { reader_module().await.map_err(|_| Missing)?(wanted).await })
     };
-    let card = move |course: Option<Course>| Vec::from_iter(course.and_then(|it| signpost(&it, &fragment, &lesson)));
-    Some(loading::load(div("contents"), When::Now, course, card))
-}
-
-fn signpost(course: &Course, fragment: &str, lesson: &LessonRef) -> Option<El> {
-    let number = course.items().position(|item| item.lesson == *lesson)? + 1;
-    let place = p(&format!("That was lesson {number} of {} in ", course.items().count()))
-        .child(el("a").class("to-course").attr("href", fragment).text(&course.title));
-    let next = course.items().nth(number);
-    let way = match next {
-        Some(item) => {
-            let label = format!("Next: {} ({})", item.title, duration(item.minutes));
-            bind_lesson(el("a").text(&label), item, course, fragment)
+    Some(loading::load(div("contents"), When::Now, course, move |course: Option<Course>| {
+        if let Some(course) = course {
+            build(&course, &fragment);
         }
-        None => el("a").attr("href", "#/courses").text("Choose your next course"),
-    };
-    Some(div("signpost").child([place, way.class("go-on")]).child(next.and_then(thumbnail)))
+        Vec::new()
+    }))
 }

@@ -20,7 +20,7 @@ pub fn question(page: PageState, ask: &'static Predict) -> El {
 }
 
 /// Binds `.answers` within `root`.
-pub fn bind(root: &El, page: PageState, ask: &'static Predict) {
+fn bind(root: &El, page: PageState, ask: &'static Predict) {
     let is_answered = move || page.lesson.answer.get().is_some();
     for (index, option) in root.find_all("[data-choice]").into_iter().enumerate() {
         let state = move || {

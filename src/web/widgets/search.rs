@@ -1,6 +1,6 @@
 //! The search field and its list of results. It is a combobox: the focus stays in the field, and arrow keys select.
 
-use crate::front::search::{self, Hit, Page};
+use crate::front::search::{self, Found, Hit, Page};
 use crate::markup::{address, top_bar};
 
 use crate::web::dom::signal::State;
@@ -15,7 +15,7 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use web_sys::{Event, KeyboardEvent};
 
 /// Finds the pages for a query.
-type Find = fn(&str) -> Vec<Hit<'static>>;
+type Find = fn(&str) -> Found<'static>;
 type ReadIndex = fn(&'static str) -> Option<Vec<Page<'static>>>;
 
 static PAGES: OnceLock<Vec<Page>> = OnceLock::new();
@@ -110,30 +110,33 @@ impl Search {
                 .attr("role", "option")
                 .attr("tabindex", "-1")
                 .attr("aria-selected", move || Some((self.selected.get() == i).to_string()))
-                .child(site::thumbnail(&address::topic_thumbnail(&link::parse(hit.page.link).0.slug)))
+                .child(site::thumbnail(&address::topic_thumbnail(hit.page.topic)))
                 .child(el("b").text(hit.page.title))
                 .child(el("small").text(&hit.about()))
         };
+        let ignored = State::new(String::new());
         let list = el("div").attr("id", "results").attr("role", "listbox").label("Results").live(
             move || key(&self.query.get()),
             move || {
                 let found = find(&self.query.get_untracked());
-                self.found.set(found.len());
-                found.into_iter().enumerate().map(result).collect()
+                self.found.set(found.hits.len());
+                ignored.set(found.ignored.join("”, “"));
+                found.hits.into_iter().enumerate().map(result).collect()
             },
         );
         let status = p("").attr("role", "status").text(move || match self.found.get() {
-            0 => "No topic or lesson matches. Try fewer words; or it may not be taught here.".into(),
-            found => count(found, "result"),
+            0 => "No topic or lesson matches. Try other words; or it may not be taught here.".into(),
+            found if ignored.get().is_empty() => count(found, "result"),
+            found => format!("Nothing has all these words. {} without “{}”:", count(found, "result"), ignored.get()),
         });
-        vec![list, status]
+        vec![status.flag("data-partial", move || !ignored.get().is_empty()), list]
     }
 }
 
 /// Opens a result, even if the reader pressed Enter before the index had arrived.
 async fn open(query: String, selected: usize) {
     let Ok(find) = load().await else { return };
-    if let Some(hit) = find(&query).get(selected) {
+    if let Some(hit) = find(&query).hits.get(selected) {
         site::follow(&site::href(&hit.address()));
     }
 }

@@ -170,8 +170,10 @@ fn parts(page: PageState) -> Option<El> {
         };
         button(part.label, toggle).pressed(on).attr("hidden", hidden_unless_useful(page, part.key))
     };
-    let buttons = div("row").child(all.iter().enumerate().map(one));
-    let is_useful = move |part: &Part| page.with_settings(0, |player| player.has_use_for(part.key)) == Some(true);
+    let buttons = div("row").child(all.iter().enumerate().filter(|(_, part)| part.has_button()).map(one));
+    let is_useful = move |part: &Part| {
+        part.has_button() && page.with_settings(0, |player| player.has_use_for(part.key)) == Some(true)
+    };
     let group = div("parts").attr("hidden", move || (!all.iter().any(is_useful)).then(String::new));
     Some(group.attr("role", "group").label("Show in the picture").child(p("Show in the picture")).child(buttons))
 }

@@ -19,7 +19,7 @@
   const line = document.getElementById("build-status") ?? document.createElement("p");
   line.id = "build-status";
   if (!line.isConnected && window.parent === window) document.body.append(line);
-  const topicInAddress = () => location.hash.match(/^#\/?([\w-]+)/)?.[1] ?? document.documentElement.dataset.page;
+  const topicInAddress = () => location.hash.match(/^#\/?([\w-]+)/)?.[1] ?? document.documentElement.dataset.page?.split("--")[0];
 
   // The app would call a missing topic unknown. The topic's own page waits for it instead.
   const leaveIfMissing = () => {

@@ -2,7 +2,7 @@
 
 use super::draft::{Choice, Draft, DraftStep};
 use super::write::number_text;
-use super::{Lesson, parse};
+use super::{Lesson, Staging, parse};
 use crate::{Meta, Parts, Player, Readout, Verdict, prose, revision};
 use link::Link;
 use sim::{Micros, decimal};
@@ -67,8 +67,8 @@ pub fn draft_of(lesson: &Lesson, meta: &Meta) -> Draft {
     let mut steps = Vec::from_iter(lesson.reading_order().into_iter().map(|(_, step)| DraftStep::from(step)));
     for step in &mut steps {
         // The copy has no released numbers, no article and no scenarios.
-        (step.staging.follows, step.staging.thumbnail) = (None, None);
-        step.staging.scenario.clear();
+        let Staging { replay, notes, not_yet, .. } = std::mem::take(&mut step.staging);
+        step.staging = Staging { replay, notes, not_yet, ..Staging::default() };
         step.set_run(&revision::stamped(step.link(), meta.corrections.len()));
     }
     let [opening, recap, in_practice] = [lesson.opening, lesson.recap, lesson.in_practice].map(String::from);

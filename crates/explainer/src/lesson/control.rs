@@ -32,6 +32,13 @@ pub enum Input<'a> {
         /// Each value with its label.
         options: Vec<(i64, String)>,
     },
+    /// One button that gives a setting each of some values in turn, and plays the step with it.
+    Toggle {
+        index: usize,
+        knob: Knob,
+        /// Each value with the label of the button that leads to it.
+        options: Vec<(i64, String)>,
+    },
     Button {
         action: &'a str,
     },
@@ -64,6 +71,15 @@ impl Control {
                 _ => Err(format!("there is no setting called “{}” here", link::shorten(key))),
             };
         };
+        // After a colon, a bar belongs to the label of a choice.
+        if values.contains('|') && !values.contains(':') {
+            if values.split('|').count() != self.label.split('|').count() {
+                return Err("write a label for each value after it, with | between them".into());
+            }
+            let option = |(value, label): (&str, &str)| Ok((read_option(&knob, value)?.0, label.trim().into()));
+            let options: Result<_, String> = values.split('|').zip(self.label.split('|')).map(option).collect();
+            return Ok(Input::Toggle { index, knob, options: options? });
+        }
         let (least, most) = knob.range();
         match knob.kind {
             Kind::Choice(_) if values.is_empty() => {
@@ -98,12 +114,17 @@ impl Input<'_> {
     pub fn can_set(&self, key: &str, value: &str) -> bool {
         match self {
             Input::Slider { knob, .. } => knob.key == key && knob.read(value).is_ok(),
-            Input::Choice { knob, options, .. } => {
+            Input::Choice { knob, options, .. } | Input::Toggle { knob, options, .. } => {
                 knob.key == key && knob.read(value).is_ok_and(|it| options.iter().any(|(offered, _)| *offered == it))
             }
             Input::Button { .. } | Input::Handles | Input::Stops(_) | Input::Text { .. } => false,
         }
     }
+}
+
+/// The option to which an `Input::Toggle` leads from a value.
+pub fn option_after(options: &[(i64, String)], value: i64) -> Option<&(i64, String)> {
+    options.iter().skip_while(|(known, _)| *known != value).nth(1).or(options.first())
 }
 
 /// The action of an `Input::Text`. Whatever the reader has typed is one argument.

@@ -156,10 +156,10 @@ fn read_properties(step: &mut DraftStep, lines: &mut Lines, format: Format) -> R
         if format == Format::One && properties::needs_format_2(&name) {
             return line.fault(format!("format 1 has no line “{name}”; {USE_FORMAT_2}"));
         }
-        if given.contains(&name) && name != "control" {
+        if given.contains(&name) && !matches!(&*name, "control" | "not yet") {
             return line.fault(format!("this step already has a line “{name}”; remove one of them"));
         }
-        let value = lines.continued(value.trim(), |next| name == "notes" && is_wrapped(next));
+        let value = lines.continued(value.trim(), |next| properties::may_wrap(&name) && is_wrapped(next));
         properties::set(step, &name, &value).or_else(|why| line.fault(why))?;
         given.push(name);
     }
@@ -252,7 +252,7 @@ fn in_backticks(line: Line, list: &str) -> Result<Vec<String>, Fault> {
 }
 
 /// Reads "about half `50`", or a plain number.
-fn option(text: &str) -> Option<(&str, f64)> {
+pub(super) fn option(text: &str) -> Option<(&str, f64)> {
     let (label, value) = text.strip_suffix('`').and_then(|text| text.rsplit_once('`')).unwrap_or((text, text));
     Some((label.trim(), sim::decimal::parse(value).filter(|value| value.is_finite())?))
 }

@@ -7,22 +7,27 @@ pub mod glossary;
 pub mod library;
 mod lines;
 mod markdown;
+mod outline;
 pub mod own;
 mod properties;
 mod scenario;
+pub mod shortfall;
 mod stops;
 mod task;
 #[cfg(test)]
 mod tests;
 pub mod timing;
+mod variation;
 mod verify;
 mod write;
 
 pub use control::{Attempt, Control, Input};
 pub use markdown::{FORMAT, IN_PRACTICE, RECAP, parse, read};
+pub use outline::{Outline, Telling};
 pub use scenario::{Scenario, scenarios};
 pub use stops::Stops;
 pub use task::{Condition, Task};
+pub use variation::Variation;
 pub use verify::{StepRun, faults_without_run, verify};
 pub use write::write;
 
@@ -71,7 +76,7 @@ pub struct Lesson {
 pub enum Depth {
     #[default]
     Main,
-    /// The article has the lesson after its recap.
+    /// The lesson has a page of its own, which the article offers after its recap.
     Deeper,
 }
 
@@ -79,11 +84,6 @@ pub enum Depth {
 /// so it is not that lesson.
 pub fn default_of(lessons: &[Lesson]) -> Option<&Lesson> {
     lessons.iter().find(|lesson| !lesson.is_introduction()).or(lessons.first())
-}
-
-/// The lessons of the main way, and those that go deeper.
-pub fn by_depth(lessons: &[Lesson]) -> (&[Lesson], &[Lesson]) {
-    lessons.split_at(lessons.iter().take_while(|lesson| lesson.depth == Depth::Main).count())
 }
 
 /// What only a teacher's own lesson has.
@@ -145,6 +145,14 @@ pub struct Staging {
     /// The step's last picture stands for its lesson. These are the left, top, right and bottom edges of the part to
     /// show, in per cent.
     pub thumbnail: Option<[u8; 4]>,
+    pub telling: Telling,
+    /// The lines `Guess`, `Guess from` and `Guess reply`, which `Variation` reads.
+    pub guess: String,
+    pub guess_from: String,
+    pub guess_reply: String,
+    /// The lines `Not yet`: a condition, and what the reader is told whose run meets it but misses the task's goal. A
+    /// line without a condition is the last resort.
+    pub not_yet: Vec<(String, String)>,
 }
 
 /// Which picture a lesson's step shows.
@@ -233,7 +241,12 @@ impl Step {
 
     /// The run with the solution of the step's task.
     pub fn solution(&self, entry: &crate::Entry) -> Option<Attempt> {
-        self.task.as_ref()?.solve(entry, self.attempt(), &self.controls, self.after_action, &|_, _| Ok(())).ok()
+        self.with_moves(entry, &self.task.as_ref()?.solution)
+    }
+
+    /// The step's run after these settings and actions.
+    pub fn with_moves(&self, entry: &crate::Entry, moves: &[String]) -> Option<Attempt> {
+        self.attempt().after_moves(moves, entry, &self.controls, self.after_action, &|_, _| Ok(())).ok()
     }
 
     /// The question or the task; empty if the step has neither.

@@ -1,7 +1,7 @@
 //! The list under a step's title: its run, what it shows, and its controls.
 
 use super::draft::DraftStep;
-use super::{Control, Fact, Picture};
+use super::{Control, Fact, Picture, Telling};
 use sim::{Micros, time};
 
 const NAMES: [&str; 15] = [
@@ -23,13 +23,20 @@ const NAMES: [&str; 15] = [
 ];
 /// How many of the names format 1 has.
 const IN_FORMAT_1: usize = 8;
+/// Names that count only in the list under a step's title. Elsewhere, a stored lesson may have “- Article: …” as text.
+const ONLY_IN_LIST: [&str; 5] = ["Not yet", "Article", "Guess", "Guess from", "Guess reply"];
+
+/// Whether the line has prose, which may go on in the next line.
+pub fn may_wrap(name: &str) -> bool {
+    matches!(name, "notes" | "not yet" | "guess" | "guess reply")
+}
 
 pub fn is_name(name: &str) -> bool {
     NAMES.iter().any(|known| known.eq_ignore_ascii_case(name))
 }
 
 pub fn needs_format_2(name: &str) -> bool {
-    NAMES[IN_FORMAT_1..].iter().any(|known| known.eq_ignore_ascii_case(name))
+    NAMES[IN_FORMAT_1..].iter().chain(&ONLY_IN_LIST).any(|known| known.eq_ignore_ascii_case(name))
 }
 
 /// Applies a line of the list under a step's title.
@@ -74,8 +81,22 @@ pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> 
             let how = "write the left, top, right and bottom edges in per cent, such as 0 0 100 100";
             step.staging.thumbnail = Some(edges(value).ok_or(how)?);
         }
+        "not yet" => {
+            let (condition, words) = key_and_rest(value).unwrap_or(("", value));
+            if words.is_empty() {
+                return Err("write what the reader is told, after the condition if there is one".into());
+            }
+            step.staging.not_yet.push((condition.into(), words.into()));
+        }
+        "article" => {
+            let telling = Telling::ALL.into_iter().find(|telling| telling.word().eq_ignore_ascii_case(value));
+            step.staging.telling = telling.ok_or("write “Article: skip” or “Article: no question”")?;
+        }
+        "guess" => step.staging.guess = value.into(),
+        "guess from" => step.staging.guess_from = value.into(),
+        "guess reply" => step.staging.guess_reply = value.into(),
         _ => {
-            let known = NAMES.join(", ");
+            let known = [&NAMES[..], &ONLY_IN_LIST].concat().join(", ");
             return Err(format!("a step has no line “{}”: the lines are {known}", link::shorten(name)));
         }
     }
@@ -91,7 +112,7 @@ fn topic_and_query(run: &str) -> (&str, &str) {
 }
 
 /// Splits "`key` some words".
-fn key_and_rest(text: &str) -> Option<(&str, &str)> {
+pub fn key_and_rest(text: &str) -> Option<(&str, &str)> {
     let (key, rest) = text.strip_prefix('`')?.split_once('`')?;
     Some((key, rest.trim()))
 }

@@ -66,30 +66,32 @@ impl Task {
     pub fn is_solved(&self, player: &dyn Player) -> bool {
         self.goal.iter().all(|text| Condition::read(text).is_ok_and(|condition| condition.is_met(player)))
     }
+}
 
-    /// Makes the moves of the solution. `check` sees each move with the run before it, and may refuse it.
-    pub fn solve(
-        &self,
+impl Attempt {
+    /// Makes the moves of a solution or a guess. `check` sees each move with the run before it, and may refuse it.
+    pub fn after_moves(
+        mut self,
+        moves: &[String],
         entry: &Entry,
-        mut attempt: Attempt,
         controls: &[Control],
         after_action: Option<Micros>,
         check: &dyn Fn(&mut dyn Player, &str) -> Result<(), String>,
     ) -> Result<Attempt, String> {
-        for change in &self.solution {
-            let in_move = |why| format!("in the solution, {}: {why}", link::shorten(change));
-            let (mut player, _) = (entry.open)(&attempt.link_at(attempt.until));
+        for change in moves {
+            let in_move = |why| format!("{}: {why}", link::shorten(change));
+            let (mut player, _) = (entry.open)(&self.link_at(self.until));
             check(&mut *player, change).map_err(in_move)?;
             let mut sliders = controls.iter().filter_map(|control| Stops::read(&control.target)?.ok());
             match (setting_in(change), sliders.find_map(|stops| Some((stops.position_of(change)?, stops)))) {
-                (Some((key, value)), _) => attempt.set(key, value),
-                (None, Some((position, stops))) => stops.choose(position, &mut attempt),
+                (Some((key, value)), _) => self.set(key, value),
+                (None, Some((position, stops))) => stops.choose(position, &mut self),
                 (None, None) => {
                     player.act(change).map_err(in_move)?;
-                    attempt.acted(&*player, change, after_action);
+                    self.acted(&*player, change, after_action);
                 }
             }
         }
-        Ok(attempt)
+        Ok(self)
     }
 }

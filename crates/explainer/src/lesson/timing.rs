@@ -1,6 +1,6 @@
-//! How long a lesson takes.
+//! How long a lesson takes in its article.
 
-use super::{Lesson, Step};
+use super::{Lesson, Outline, Step};
 use sim::Micros;
 
 /// An estimate for somebody who reads English as a second language, and thinks about a question.
@@ -18,20 +18,47 @@ fn words(texts: &[&str]) -> u64 {
     texts.iter().flat_map(|text| text.split_whitespace()).count() as u64
 }
 
-pub fn reading_seconds(texts: &[&str]) -> u64 {
+fn reading_seconds(texts: &[&str]) -> u64 {
     60 * words(texts) / WORDS_A_MINUTE
 }
 
-/// The minutes for a lesson's opening and steps. `pace` is that of its explainer.
-pub fn minutes(lesson: &Lesson, pace: Micros) -> u32 {
-    let seconds = |step: &Step| {
+fn rounded_minutes(seconds: u64) -> u32 {
+    ((seconds + 30) / 60).max(1) as u32
+}
+
+/// The time for a lesson's opening and the steps that the article shows. `pace` is that of its explainer.
+fn chapter_seconds(lesson: &Lesson, pace: Micros) -> u64 {
+    let seconds = |(_, step): (usize, &Step)| {
         let playing = step.end().saturating_sub(step.link().at.unwrap_or(0)) / pace;
-        let answering = if step.ask.is_some() { SECONDS_TO_ANSWER } else { 0 };
+        let answering = if step.staging.guess.is_empty() { 0 } else { SECONDS_TO_ANSWER };
         let solving = if step.task.is_some() { SECONDS_TO_SOLVE } else { 0 };
-        let reading = reading_seconds(&[step.title, step.lead, step.prompt(), step.text]);
+        let reading = reading_seconds(&[step.title, step.lead, step.told_prompt(), step.text]);
         reading + playing.min(MOST_SECONDS_PLAYING) + SECONDS_TO_LOOK + answering + solving
     };
-    (reading_seconds(&[lesson.opening]) + lesson.steps.iter().map(seconds).sum::<u64>()).div_ceil(60) as u32
+    reading_seconds(&[lesson.opening]) + lesson.told_steps().into_iter().map(seconds).sum::<u64>()
+}
+
+pub fn minutes(lesson: &Lesson, pace: Micros) -> u32 {
+    rounded_minutes(chapter_seconds(lesson, pace))
+}
+
+fn recap_seconds(outline: Outline) -> u64 {
+    outline.main.iter().map(|lesson| reading_seconds(&[lesson.recap])).sum()
+}
+
+pub fn recap_minutes(outline: Outline) -> u32 {
+    rounded_minutes(recap_seconds(outline))
+}
+
+/// The time from the top of an article to the end of its recap.
+pub fn main_way_seconds(outline: Outline, pace: Micros) -> u64 {
+    let chapters = outline.main.iter().chain(outline.in_short);
+    chapters.map(|lesson| chapter_seconds(lesson, pace)).sum::<u64>() + recap_seconds(outline)
+}
+
+/// The sum of what the contents list, which begin after the first screen.
+pub fn main_way_minutes(outline: Outline, pace: Micros) -> u32 {
+    outline.main.iter().map(|lesson| minutes(lesson, pace)).sum::<u32>() + recap_minutes(outline)
 }
 
 /// How many milliseconds a step stands still, so that the words before its figure can be read.

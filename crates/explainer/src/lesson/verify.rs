@@ -2,7 +2,9 @@
 
 use super::control::{handles, setting_in, with_typed};
 use super::draft::DraftStep;
-use super::{Attempt, Condition, Control, Fact, Input, Lesson, Mistake, Picture, Step, Stops, Task, glossary};
+use super::{
+    Attempt, Condition, Control, Fact, Input, Lesson, Mistake, Picture, Step, Stops, Task, Variation, glossary,
+};
 use crate::prose::blocks::{Block, blocks};
 use crate::prose::{Piece, pieces};
 use crate::snapshots::Screen;
@@ -126,8 +128,16 @@ impl StepRun {
             Some(task) => self.faults_of_task(step, task),
             None => faults_of_text(&*self.player, &step.text),
         };
-        [self.faults_of_run(step), explanation, self.faults_of_words(step), controls, self.faults_of_picture(step)]
-            .concat()
+        let guess = self.faults_of_guess(step).unwrap_or_else(|why| vec![format!("in the guess, {why}")]);
+        [
+            self.faults_of_run(step),
+            explanation,
+            guess,
+            self.faults_of_words(step),
+            controls,
+            self.faults_of_picture(step),
+        ]
+        .concat()
     }
 
     fn fault_of_control(&self, step: &DraftStep, control: &Control) -> Option<String> {
@@ -143,7 +153,11 @@ impl StepRun {
                 Some(why) => format!("it is no setting, and as an action, {why}"),
                 None => control.label.is_empty().then(|| "write the button’s label after it".into())?,
             },
-            Ok(ref input @ (Input::Slider { index, knob } | Input::Choice { index, knob, .. })) => {
+            Ok(
+                ref input @ (Input::Slider { index, knob }
+                | Input::Choice { index, knob, .. }
+                | Input::Toggle { index, knob, .. }),
+            ) => {
                 let value = knob.write(player.knob(index));
                 (!input.can_set(knob.key, &value)).then(|| format!("it must include the run’s own value, {value}"))?
             }
@@ -171,15 +185,10 @@ impl StepRun {
         let check = |player: &mut dyn Player, change: &str| {
             can_move(step, player, change).then_some(()).ok_or("no control of this step does that".to_string())
         };
-        let solved = match task.solve(
-            &self.entry,
-            Attempt::new(step.link(), step.until),
-            &step.controls,
-            step.after_action,
-            &check,
-        ) {
+        let attempt = Attempt::new(step.link(), step.until);
+        let solved = match attempt.after_moves(&task.solution, &self.entry, &step.controls, step.after_action, &check) {
             Ok(attempt) => (self.entry.open)(&attempt.link_at(attempt.until)).0,
-            Err(why) => return vec![why],
+            Err(why) => return vec![format!("in the solution, {why}")],
         };
         let mut all = Vec::from_iter(task.goal.iter().filter_map(|text| fault_of_condition(&*solved, text)));
         if all.is_empty() && !task.is_solved(&*solved) {
@@ -189,7 +198,27 @@ impl StepRun {
             all.push("the task is solved before the reader does anything; change its run or its goal".into());
         }
         all.extend(faults_of_text(&*solved, &step.text));
+        for (condition, words) in &step.staging.not_yet {
+            if !condition.is_empty() {
+                all.extend(fault_of_condition(&*solved, condition));
+            }
+            all.extend(faults_of_text(&*solved, words));
+        }
         all
+    }
+
+    fn faults_of_guess(&self, step: &DraftStep) -> Result<Vec<String>, String> {
+        let Some(guess) = Variation::read(&step.staging)? else { return Ok(Vec::new()) };
+        let attempt = Attempt::new(step.link(), step.until);
+        let attempt =
+            attempt.after_moves(&guess.moves, &self.entry, &step.controls, step.after_action, &|_, _| Ok(()))?;
+        let (changed, complaints) = (self.entry.open)(&attempt.link_at(attempt.until));
+        if let Some(Complaint { part, why }) = complaints.first() {
+            return Err(format!("{part}: {why}"));
+        }
+        let mut all = [faults_of_text(&*self.player, guess.question), faults_of_text(&*changed, guess.reply)].concat();
+        all.extend(unknown("figure", guess.readout, &keys_with_values(&*changed)));
+        Ok(all)
     }
 
     /// The faults of all words but the explanation.

@@ -66,7 +66,11 @@ fn run(step: &DraftStep) -> String {
         lines.push("- Picture: diagram".into());
     }
     let controls = step.controls.iter().map(|it| ("Control", format!("`{}` {}", it.target.replace('`', ""), it.label)));
-    let Staging { replay, notes, follows, scenario, thumbnail } = step.staging.clone();
+    let Staging { replay, notes, follows, scenario, thumbnail, telling, guess, guess_from, guess_reply, not_yet } =
+        step.staging.clone();
+    let not_yet = not_yet.iter().map(|(condition, words)| {
+        ("Not yet", if condition.is_empty() { words.clone() } else { format!("`{condition}` {words}") })
+    });
     let others = [
         ("After an action", step.after_action.map(time::with_unit).unwrap_or_default()),
         ("Replay", replay),
@@ -74,8 +78,12 @@ fn run(step: &DraftStep) -> String {
         ("Follows", follows.map(|number| number.to_string()).unwrap_or_default()),
         ("Scenario", scenario),
         ("Thumbnail", thumbnail.map(|edges| edges.map(|edge| edge.to_string()).join(" ")).unwrap_or_default()),
+        ("Article", telling.word().into()),
+        ("Guess", guess),
+        ("Guess from", guess_from),
+        ("Guess reply", guess_reply),
     ];
-    for (name, value) in controls.chain(others).filter(|(_, value)| !value.trim().is_empty()) {
+    for (name, value) in controls.chain(others).chain(not_yet).filter(|(_, value)| !value.trim().is_empty()) {
         lines.push(format!("- {name}: {}", one_line(&value)));
     }
     lines.join("\n")

@@ -1,17 +1,17 @@
-//! One figure of an article. It has a run only while it is near the window, and plays only while it is in view.
+//! One figure of an article. It has a run only while it is near the window. It rests on its last frame, and plays only
+//! while it is in view.
 
-use crate::markup::prompts;
+use super::chapter::Chapter;
 use crate::web::dom::browser;
 use crate::web::dom::observers::{in_window, on_screen};
 use crate::web::dom::signal::State;
 use crate::web::dom::ui::{El, div, effect};
 use crate::web::loading::{LoadingPart, Missing, When, load};
 use crate::web::paint::canvas::Fit;
-use crate::web::state::progress::note_answer;
-use crate::web::state::{Answer, Host, PageState, Phase, Place, open_step, way_back};
+use crate::web::state::{Host, PageState, Place, open_step, way_back};
 use crate::web::widgets::fact::fact;
-use crate::web::widgets::{controls, keys, panels, question, stage, transport, words};
-use explainer::lesson::{Attempt, timing};
+use crate::web::widgets::{controls, keys, panels, stage, transport, words};
+use explainer::lesson::{Attempt, Variation, timing};
 use explainer::{Entry, Picture, Step};
 use leptos::prelude::*;
 use std::cell::RefCell;
@@ -22,22 +22,37 @@ const NEAR: &str = "60% 0px";
 /// A figure whose middle is in this part of the window is in view.
 const IN_VIEW: &str = "-8% 0px -18%";
 /// A figure that has come into view waits for at least and at most this long, in milliseconds.
-const WAITS_MS: (u32, u32) = (600, 4_000);
+const WAITS_MS: (u32, u32) = (1_500, 4_000);
+
+/// Where a figure stands. The first screen may show a step that a chapter has, too.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Spot {
+    FirstScreen(Place),
+    InChapter(Place),
+}
+
+impl Spot {
+    pub fn place(self) -> Place {
+        let (Spot::FirstScreen(place) | Spot::InChapter(place)) = self;
+        place
+    }
+}
 
 #[derive(Clone, Copy)]
 pub struct Article {
     pub entry: &'static Entry,
     /// The only figure that may move.
-    pub playing: State<Option<Place>>,
+    pub playing: State<Option<Spot>>,
     /// The step that is being read, and the last one that was.
-    pub reading: State<Option<Place>>,
-    pub last_read: State<Option<Place>>,
+    pub reading: State<Option<Spot>>,
+    pub last_read: State<Option<Spot>>,
 }
 
 /// What the reader has done to a figure.
 #[derive(Clone, Default)]
 struct Memory {
-    answer: Option<Answer>,
+    /// The index of the answer that they have guessed.
+    guess: Option<usize>,
     attempt: Option<Attempt>,
     has_played: bool,
     is_solved: bool,
@@ -45,57 +60,61 @@ struct Memory {
 
 thread_local! {
     /// It outlives a figure's run, and a visit to Explore.
-    static MEMORIES: RefCell<Vec<(Place, Memory)>> = const { RefCell::new(Vec::new()) };
+    static MEMORIES: RefCell<Vec<(Spot, Memory)>> = const { RefCell::new(Vec::new()) };
 }
 
 #[derive(Clone, Copy)]
 pub struct Figure {
     article: Article,
-    place: Place,
+    spot: Spot,
 }
 
 impl Figure {
-    pub fn new(article: Article, place: Place) -> Figure {
-        Figure { article, place }
+    pub fn new(article: Article, spot: Spot) -> Figure {
+        Figure { article, spot }
     }
 
     fn memory(self) -> Memory {
         MEMORIES
-            .with_borrow(|all| all.iter().find(|(place, _)| *place == self.place).map(|(_, it)| it.clone()))
+            .with_borrow(|all| all.iter().find(|(spot, _)| *spot == self.spot).map(|(_, it)| it.clone()))
             .unwrap_or_default()
     }
 
     fn remember(self, memory: Memory) {
         MEMORIES.with_borrow_mut(|all| {
-            all.retain(|(place, _)| *place != self.place);
-            all.push((self.place, memory));
+            all.retain(|(spot, _)| *spot != self.spot);
+            all.push((self.spot, memory));
         });
     }
 
-    /// Computes the figure's run as the reader has left it, and then builds what shows it.
+    /// Whether the reader has met or skipped every task in this figure's chapter.
+    fn are_tasks_done(self) -> bool {
+        let lesson = self.spot.place().lesson;
+        let mut tasks = lesson.told_steps().into_iter().filter(|(_, step)| step.task.is_some());
+        tasks.all(|(step, _)| Figure { spot: Spot::InChapter(Place { lesson, step }), ..self }.memory().is_solved)
+    }
+
+    /// Computes the last frame of the figure's run as the reader has left it, and then builds what shows it.
     pub fn with_run(self, build: impl Fn(PageState) -> Vec<El> + 'static) -> El {
         let percent = State::new(None);
         let open = move || -> LoadingPart<_, Missing> {
             Box::pin(async move {
-                let (step, memory) = (self.place.get().ok_or(Missing)?, self.memory());
-                let is_over = memory.has_played || browser::reduced_motion() && step.ask.is_none();
-                let attempt = memory.attempt.unwrap_or_else(|| step.attempt());
-                let run = if is_over { attempt.link_at(attempt.until) } else { attempt.link };
-                open_step(self.article.entry, self.place, &run, percent).await.ok_or(Missing)
+                let place = self.spot.place();
+                let attempt = self.memory().attempt.or(place.get().map(Step::attempt)).ok_or(Missing)?;
+                open_step(self.article.entry, place, &attempt.link_at(attempt.until), percent).await.ok_or(Missing)
             })
         };
         load(div("contents"), When::Now, open, move |opened| {
             let (page, memory) = (PageState::new(opened, Host::Article), self.memory());
             on_cleanup(move || page.close());
-            page.lesson.answer.set(memory.answer);
             page.lesson.attempt.set(memory.attempt);
             build(page)
         })
     }
 }
 
-pub fn bind(section: &El, figure: Figure) {
-    let Some(step) = figure.place.get() else { return };
+pub fn bind(section: &El, figure: Figure, chapter: Option<Chapter>) {
+    let Some(step) = figure.spot.place().get() else { return };
     let is_near = State::new(false);
     in_window(
         section,
@@ -112,39 +131,44 @@ pub fn bind(section: &El, figure: Figure) {
         move || is_near.get(),
         move || {
             let section = section.clone();
-            vec![figure.with_run(move |page| come_alive(&section, figure, page, step))]
+            vec![figure.with_run(move |page| come_alive(&section, figure, chapter, page, step))]
         },
     );
 }
 
-fn come_alive(section: &El, figure: Figure, page: PageState, step: &'static Step) -> Vec<El> {
+fn come_alive(section: &El, figure: Figure, chapter: Option<Chapter>, page: PageState, step: &'static Step) -> Vec<El> {
     keys::follow_window(page);
-    bind_question(section, page, step);
+    let guess = bind_guess(section, figure, page, step);
     words::bind(section, page);
     section.clone().flag("data-changed", move || page.has_left_text());
     controls::bind(section, page, step);
     let is_solved = State::new(figure.memory().is_solved);
     controls::bind_task(section, page, step, is_solved);
     section.find(".task").flag("data-solved", move || is_solved.get());
-    transport::bind_play(section.find(".replay"), page, &step.staging.replay);
+    let label = if section.find(".replay.pill").exists() { &step.staging.replay } else { "" };
+    transport::bind_play(section.find(".replay"), page, label);
     transport::bind_reset(
-        section.find(".figure-foot .reset"),
+        section.find("figure .reset"),
         page,
         section.find(".figure-bar :is(button, input, select), .to-run"),
     );
-    section.find(".fact-place").when(move || page.phase() == Phase::Explained, move || vec![fact(page)]);
+    section.find(".fact-place").when(|| true, move || vec![fact(page)]);
     let explore = section.find(".to-run");
     explore.clone().on("click", move |_| {
-        way_back::leave_article_at(Some(figure.place));
+        way_back::leave_article_at(Some(figure.spot.place()));
         explore.clone().attr("href", &link::write(&page.link_to_explore()));
     });
     effect(move || {
-        let (answer, attempt, is_solved) = (page.lesson.answer.get(), page.lesson.attempt.get(), is_solved.get());
-        if answer != figure.memory().answer {
-            untrack(|| note_answer(page));
+        let (before, attempt, is_solved) = (figure.memory(), page.lesson.attempt.get(), is_solved.get());
+        let has_played = page.clock.playing.get() || attempt.is_some() || before.has_played;
+        figure.remember(Memory { guess: guess.get(), attempt, has_played, is_solved });
+        if let Some(chapter) = chapter
+            && is_solved
+            && !before.is_solved
+            && figure.are_tasks_done()
+        {
+            chapter.set_finished(true);
         }
-        let has_played = page.clock.playing.get() || attempt.is_some() || figure.memory().has_played;
-        figure.remember(Memory { answer, attempt, has_played, is_solved });
     });
     direct(section, figure, page, step);
     let picture = match step.picture {
@@ -157,29 +181,33 @@ fn come_alive(section: &El, figure: Figure, page: PageState, step: &'static Step
     vec![picture, panels::notes(page), panels::computing(page), announcer]
 }
 
-fn bind_question(section: &El, page: PageState, step: &'static Step) {
-    let Some(ask) = &step.ask else { return };
-    question::bind(section, page, ask);
-    let is_open = move || page.phase() == Phase::Unanswered;
-    section.clone().flag("data-waits", is_open);
-    section.find(".reply > div").when(
-        move || !is_open(),
-        move || Vec::from_iter(question::reply(page, step).map(|reply| reply.text(prompts::WATCH))),
-    );
-    // Each of these buttons vanishes, so the keyboard's focus goes to something beside it.
-    for (skip, next) in [(".reply .skip button", ".answers button"), (".under .skip button", ".replay, .to-run")] {
-        let next = section.find(next);
-        section.find(skip).on("click", move |_| {
-            page.answer(Answer::default());
-            let next = next.clone();
-            browser::after_ms(0, move || next.focus());
+/// Any answer plays the variation that the guess is about. Returns the reader's first answer.
+fn bind_guess(section: &El, figure: Figure, page: PageState, step: &'static Step) -> State<Option<usize>> {
+    let strip = section.find(".guess-strip");
+    let chosen = State::new(figure.memory().guess);
+    let options = strip.find_all(".options button");
+    let right = options.iter().position(|option| option.node().is_some_and(|it| it.has_attribute("data-right")));
+    for (index, option) in options.into_iter().enumerate() {
+        let frame = section.find(".frame");
+        option.pressed(move || chosen.get() == Some(index)).on("click", move |_| {
+            chosen.set(chosen.get_untracked().or(Some(index)));
+            if let Some(frame) = frame.node().filter(|frame| frame.get_bounding_client_rect().top() < 0.0) {
+                frame.scroll_into_view();
+            }
+            if let Ok(Some(variation)) = Variation::read(&step.staging) {
+                page.restart_step(step.with_moves(figure.article.entry, &variation.moves));
+            }
         });
     }
+    strip.find(".reply b").text(move || if chosen.get() == right { "Right." } else { "Not quite." }.to_string());
+    transport::bind_reset(strip.find(".reset"), page, strip.find("[data-right]"));
+    strip.flag("data-answered", move || chosen.get().is_some());
+    chosen
 }
 
 /// Plays the figure once: when it is in view, its words could be read, and no other figure moves.
 fn direct(section: &El, figure: Figure, page: PageState, step: &'static Step) {
-    let Figure { article: Article { playing, .. }, place } = figure;
+    let Figure { article: Article { playing, .. }, spot } = figure;
     let (is_in_view, words_came) = (State::new(false), State::new(browser::now_ms()));
     in_window(
         &section.find(".middle"),
@@ -191,14 +219,16 @@ fn direct(section: &El, figure: Figure, page: PageState, step: &'static Step) {
     on_screen(section, move |_| {
         words_came.set(browser::now_ms());
     });
+    // The first screen and a task wait for the reader's move.
+    let plays_by_itself = matches!(spot, Spot::InChapter(_)) && step.task.is_none() && section.find(".replay").exists();
     effect(move || {
-        let may_play = is_in_view.get() && page.phase() == Phase::Explained && playing.get().is_none();
+        let may_play = plays_by_itself && !browser::reduced_motion() && is_in_view.get() && playing.get().is_none();
         if !may_play || figure.memory().has_played {
             return page.stop_waiting();
         }
         let read_ms = (browser::now_ms() - words_came.get_untracked()) as u32;
-        let unread_ms = if step.ask.is_some() { 0 } else { timing::wait_ms(step).saturating_sub(read_ms) };
-        untrack(|| page.play_step_after(unread_ms.clamp(WAITS_MS.0, WAITS_MS.1)));
+        let unread_ms = timing::wait_ms(step).saturating_sub(read_ms);
+        untrack(|| page.start_step_after(unread_ms.clamp(WAITS_MS.0, WAITS_MS.1)));
     });
 
     // A figure that has to stop shows its last frame, of which the text speaks.
@@ -209,7 +239,7 @@ fn direct(section: &El, figure: Figure, page: PageState, step: &'static Step) {
         }
     };
     let give_way = move || {
-        playing.set(playing.get_untracked().filter(|other| *other != place));
+        playing.set(playing.get_untracked().filter(|other| *other != spot));
     };
     on_screen(&section.find(".frame"), move |is_seen| {
         if !is_seen {
@@ -218,13 +248,13 @@ fn direct(section: &El, figure: Figure, page: PageState, step: &'static Step) {
     });
     effect(move || {
         if page.clock.playing.get() {
-            playing.set(Some(place));
+            playing.set(Some(spot));
         } else {
             give_way();
         }
     });
     effect(move || {
-        if playing.get().is_some_and(|other| other != place) {
+        if playing.get().is_some_and(|other| other != spot) {
             untrack(finish);
         }
     });

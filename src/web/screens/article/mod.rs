@@ -1,9 +1,10 @@
 //! A topic's article. The build has written it as HTML (`crate::article`); this brings it to life.
 
+mod chapter;
 mod figure;
 mod stills;
 
-use crate::learning::LessonRef;
+use crate::markup::address;
 use crate::web::dom::observers::in_window;
 use crate::web::dom::signal::State;
 use crate::web::dom::ui::{El, button, div, effect, el};
@@ -11,13 +12,14 @@ use crate::web::dom::written::{self, Written};
 use crate::web::dom::{browser, frame};
 use crate::web::loading::topics::Card;
 use crate::web::loading::{LoadingPart, Missing, When, load};
-use crate::web::state::progress::{note_step, read_progress};
+use crate::web::state::progress::note_step;
 use crate::web::state::{Dialog, Place, reload};
 use crate::web::tools::dialogs::dialogs;
 use crate::web::widgets::{courses, terms, top_bar};
-use explainer::lesson::by_depth;
+use chapter::Chapter;
+use explainer::lesson::Outline;
 use explainer::{Entry, Lesson};
-use figure::{Article, Figure};
+use figure::{Article, Figure, Spot};
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -32,86 +34,116 @@ pub fn screen(card: &'static Card) -> Vec<El> {
     frame::set_screen("article");
     let loading = move || -> LoadingPart<_, Missing> {
         Box::pin(async move {
-            let page = written::load(card.slug);
             let entry = card.load_with_lessons().await.ok_or(Missing)?;
-            Ok((article_module().await.map_err(|_| Missing)?, entry, page.await.ok_or(Missing)?))
+            article_module().await.map_err(|_| Missing)?(entry).await
         })
     };
-    vec![load(div("contents"), When::Now, loading, |(show, entry, page)| show(entry, page))]
+    vec![load(div("contents"), When::Now, loading, |show: Show| show())]
 }
 
-type Show = fn(&'static Entry, Written) -> Vec<El>;
+type Show = Box<dyn FnOnce() -> Vec<El>>;
+type Open = fn(&'static Entry) -> LoadingPart<Show, Missing>;
 
 #[wasm_split(article, fallible)]
-fn article_module() -> Result<Show, SplitLoaderError> {
-    Ok(show)
+fn article_module() -> Result<Open, SplitLoaderError> {
+    Ok(|entry| Box::pin(open(entry)))
+}
+
+/// Loads the page that has the place in the address. A step that the article skips opens by itself.
+async fn open(entry: &'static Entry) -> Result<Show, Missing> {
+    let (slug, fragment) = (entry.meta.slug, browser::fragment());
+    let name = match fragment.rsplit('/').next().and_then(|name| place_named(entry, name)) {
+        Some(place) if place.step > 0 && place.get().is_some_and(|step| !step.is_told()) => {
+            return Ok(Box::new(move || {
+                browser::redirect_to(&link::write(&place.lesson.link(place.step)));
+                Vec::new()
+            }));
+        }
+        Some(place) => address::page_of(slug, place.lesson),
+        None if link::is_empty(&fragment) => browser::own_page().unwrap_or(slug.into()),
+        None if written::has_target() => written::shown(),
+        None => slug.into(),
+    };
+    let page = written::load(&name).await.ok_or(Missing)?;
+    Ok(Box::new(move || show(entry, page)))
+}
+
+/// Reads `elect.2`. Any other place in that chapter counts as its first step.
+fn place_named(entry: &Entry, name: &str) -> Option<Place> {
+    let (slug, number) = name.split_once('.')?;
+    let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug)?;
+    Some(Place { lesson, step: number.parse::<usize>().unwrap_or(1).saturating_sub(1) })
 }
 
 fn show(entry: &'static Entry, page: Written) -> Vec<El> {
-    browser::set_title(&format!("{} · Moving Parts", entry.meta.title));
     let root = page.show();
+    let title = root.find("h1").node().and_then(|it| it.text_content()).unwrap_or_default();
+    browser::set_title(&format!("{title} · Moving Parts"));
     terms::bind(&root);
 
     let article = Article { entry, playing: State::new(None), reading: State::new(None), last_read: State::new(None) };
+    let chapters = Vec::from_iter(Outline::of((entry.lessons)()).chapters().map(|lesson| Chapter::bind(&root, lesson)));
     let mut figures = Vec::new();
-    for (lesson, chapter) in (entry.lessons)().iter().zip(root.find_all(".part:not(.ending)")) {
-        for ((step, _), section) in lesson.reading_order().into_iter().zip(chapter.find_all(".passage")) {
-            let place = Place { lesson, step };
-            let crosses = move |is_read: bool| {
-                if is_read {
-                    article.last_read.set(Some(place));
-                }
-                article
-                    .reading
-                    .set(is_read.then_some(place).or(article.reading.get_untracked().filter(|it| *it != place)));
-            };
-            in_window(&section, READING_LINE, Rc::new(crosses));
-            figure::bind(&section, Figure::new(article, place));
-            figures.push((place, section));
-        }
-        chapter.child(courses::after_chapter(lesson));
+    let opening = root.find("[data-opens-with]");
+    if let Some(place) = place_named(entry, &opening.read("data-opens-with")) {
+        figures.push((Spot::FirstScreen(place), opening, None));
     }
-    stills::bind(entry, figures);
-    bind_contents(&root, entry, record_progress(article));
-    vec![sharing(&root, article)]
-}
-
-/// Notes each step at which the reader stays. Returns the latest.
-fn record_progress(article: Article) -> State<Option<Place>> {
-    let (noted, timer) = (State::new(None), RefCell::new(None));
-    effect(move || {
-        let note = |place: Place| {
-            Timeout::new(READ_MS, move || {
-                note_step(place);
-                noted.set(Some(place));
-            })
-        };
-        timer.replace(article.reading.get().map(note));
+    for &chapter in &chapters {
+        for ((step, _), section) in
+            chapter.lesson.told_steps().into_iter().zip(chapter.section(&root).find_all(".passage"))
+        {
+            figures.push((Spot::InChapter(Place { lesson: chapter.lesson, step }), section, Some(chapter)));
+        }
+    }
+    for (spot, section, chapter) in &figures {
+        follow_reader(article, *spot, section);
+        figure::bind(section, Figure::new(article, *spot), *chapter);
+    }
+    article.last_read.set(figures.first().map(|(spot, ..)| *spot));
+    stills::bind(entry, figures.into_iter().map(|(spot, section, _)| (spot.place(), section)).collect());
+    record_progress(article);
+    mark_current_chapter(&root, &chapters);
+    let dialog = sharing(&root, article);
+    let course = courses::with_readers_course(move |course, fragment| {
+        chapters.iter().for_each(|chapter| chapter.show_in_course(&root, course, fragment));
     });
-    noted
+    [dialog].into_iter().chain(course).collect()
 }
 
-/// Marks the chapter that is being read, and those that are finished.
-fn bind_contents(root: &El, entry: &'static Entry, noted: State<Option<Place>>) {
+fn follow_reader(article: Article, spot: Spot, section: &El) {
+    let crosses = move |is_read: bool| {
+        if is_read {
+            article.last_read.set(Some(spot));
+            article.reading.set(Some(spot));
+        } else if article.reading.get_untracked() == Some(spot) {
+            article.reading.set(None);
+        }
+    };
+    in_window(section, READING_LINE, Rc::new(crosses));
+}
+
+/// Notes each step at which the reader stays, so that they can continue there.
+fn record_progress(article: Article) {
+    let timer = RefCell::new(None);
+    effect(move || {
+        timer.replace(match article.reading.get() {
+            Some(Spot::InChapter(place)) => Some(Timeout::new(READ_MS, move || note_step(place))),
+            Some(Spot::FirstScreen(_)) | None => None,
+        });
+    });
+}
+
+fn mark_current_chapter(root: &El, chapters: &[Chapter]) {
     let current = State::new(0);
-    let (main, deeper) = by_depth((entry.lessons)());
-    // The recap stands between them.
-    let lessons = main.iter().map(Some).chain([None]).chain(deeper.iter().map(Some));
-    let lists = [".toc-margin a", ".toc details a"].map(|list| root.find_all(list));
-    for (index, (part, lesson)) in root.find_all(".part").iter().zip(lessons).enumerate() {
+    for (index, chapter) in chapters.iter().enumerate() {
         let crosses = move |is_read| {
             if is_read {
                 current.set(index);
             }
         };
-        in_window(part, READING_LINE, Rc::new(crosses));
-        let is_finished = move || {
-            noted.get();
-            lesson.is_some_and(|lesson| read_progress().has_finished(&LessonRef::of(lesson)))
-        };
-        for line in lists.iter().filter_map(|lines| lines.get(index).cloned()) {
-            line.flag("data-finished", is_finished)
-                .attr("aria-current", move || (current.get() == index).then(|| "true".into()));
+        in_window(&chapter.section(root), READING_LINE, Rc::new(crosses));
+        for link in chapter.links(&root.find(".toc")) {
+            link.attr("aria-current", move || (current.get() == index).then(|| "true".into()));
         }
     }
 }
@@ -127,23 +159,22 @@ fn sharing(root: &El, article: Article) -> El {
     }
     let steps =
         |lesson: &Lesson| el("a").attr("href", &link::write(&lesson.link(lesson.first_step()))).text("Step by step");
+    let first_chapter = root.find("[data-chapter]").read("data-chapter");
+    let first_lesson = (article.entry.lessons)().iter().find(|lesson| lesson.slug == first_chapter);
     let more = [button("Share", share).class("only-small"), button("Print", browser::print)];
-    top_bar::bind(
-        &root.find(".top-bar"),
-        more.into_iter().chain((article.entry.lessons)().first().map(steps)).collect(),
-    );
+    top_bar::bind(&root.find(".top-bar"), more.into_iter().chain(first_lesson.map(steps)).collect());
     div("contents").live(
         move || presses.get(),
         move || {
-            let place = article.last_read.get().or((article.entry.lessons)().first().map(Place::start_of));
-            let dialog = |place| {
-                Figure::new(article, place).with_run(|page| {
+            let spot = article.last_read.get();
+            let dialog = |spot| {
+                Figure::new(article, spot).with_run(|page| {
                     // A dialog can open only when it is in the page.
                     browser::after_ms(0, move || page.open_dialog(Dialog::Share));
                     vec![dialogs(page)]
                 })
             };
-            Vec::from_iter(place.filter(|_| presses.get() > 0).map(dialog))
+            Vec::from_iter(spot.filter(|_| presses.get() > 0).map(dialog))
         },
     )
 }

@@ -91,7 +91,8 @@ fn scenario(page: PageState, scenario: Scenario) -> El {
     let play = !browser::reduced_motion();
     let link = Link { at: Some(if play { run.at.unwrap_or(0) } else { step.attempt().until }), play, ..run };
     if let Some(Some(all)) = page.with_untracked(0, |player| scenario.is_run_by(player).then(|| player.parts())) {
-        let with_its_own = page.layout.parts.get_untracked().bits() | Parts::named(all, step.parts).bits();
+        let with_its_own =
+            page.layout.parts.get_untracked().bits() | Parts::named(all, step.parts).with_buttons(all).bits();
         page.layout.parts.set(Parts::of_bits(with_its_own));
         page.paint();
     }

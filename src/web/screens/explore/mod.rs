@@ -3,6 +3,7 @@
 mod column;
 mod tabs;
 
+use crate::markup::address;
 use crate::web::dom::site;
 use crate::web::dom::ui::{El, button, div, el, key};
 use crate::web::state::{PageState, Place, way_back};
@@ -26,11 +27,11 @@ pub fn screen(page: PageState) -> Vec<El> {
 fn door(page: PageState, place: Place) -> Option<El> {
     let (number, steps, title) =
         (place.lesson.position_of(place.step) + 1, place.lesson.steps.len(), place.get()?.title);
-    let step = link::write(&place.lesson.link(place.step));
+    let step = address::near_step(page.slug(), place.lesson, place.step);
     let (words, back) = match way_back::is_from_article(place) {
         true => (
             format!("You are exploring the run of “{title}”."),
-            el("a").class("read-on").attr("href", &site::article_href(&step)).text("← Back to the article"),
+            el("a").class("read-on").attr("href", &site::href(&step)).text("← Back to the article"),
         ),
         false => (
             format!("You are exploring a copy of the run. The lesson waits at step {number} of {steps}, “{title}”."),

@@ -8,6 +8,7 @@ use crate::markup::address;
 use crate::web::dom::browser;
 use crate::web::dom::site;
 use crate::web::dom::ui::{El, button, div, effect, el, p};
+use crate::web::dom::written;
 use crate::web::loading::{When, load};
 use crate::web::state::{Dialog, Host, PageState};
 use crate::web::tools::authoring;
@@ -90,7 +91,7 @@ fn share(page: PageState) -> Vec<El> {
     page.pause();
     let address = match page.host {
         Host::Window => browser::address(&link::write(&page.shared_link())),
-        Host::Article => site::public_address(&address::article(page.slug())),
+        Host::Article => site::public_address(&address::article(&written::shown())),
     };
     let own = page.lesson.place.get_untracked().map(|place| place.lesson).filter(|lesson| lesson.own.is_some());
     let too_long = destinations::too_long_for(&address);

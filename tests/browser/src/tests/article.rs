@@ -7,6 +7,11 @@ use crate::page::{Page, equal};
 
 crate::tests::tests![
     nothing_jumps_and_only_near_figures_have_a_run,
+    the_first_screen_answers_and_has_one_thing_to_press,
+    a_guess_plays_its_variation,
+    a_deeper_chapter_is_a_page_of_its_own,
+    a_released_address_leads_to_its_step,
+    a_chapter_is_ticked_by_its_task_and_not_by_scrolling,
     a_task_is_solved_by_keyboard_and_stays_solved,
     a_term_is_defined_and_leads_to_its_step,
     a_click_on_a_drawn_search_box_lets_the_reader_type,
@@ -14,7 +19,7 @@ crate::tests::tests![
     the_single_file_has_articles,
 ];
 
-const GUESS: &str = "[data-step='bucket.2']";
+const QUESTION: &str = "[data-step='bucket.2']";
 const TASK: &str = "[data-step='bucket.6']";
 
 fn go_to(page: &Page, step: &str) -> Result<()> {
@@ -28,23 +33,86 @@ fn nothing_jumps_and_only_near_figures_have_a_run(page: &mut Page) -> Result<()>
         page.size(width, height)?;
         page.open("rate-limiting.html")?;
         let before = page.eval(HEIGHTS)?;
-        go_to(page, GUESS)?;
-        let is_explained =
-            format!("getComputedStyle(document.querySelector(\"{GUESS} .after p\")).visibility === 'visible'");
-        equal("explained before the guess", page.eval(&is_explained)?, json!(false))?;
-        page.click(&format!("{GUESS} [data-choice='1']"))?;
-        page.wait_text(&format!("{GUESS} .reply"), "Not “2”. That is one second’s refill.")?;
-        page.wait_until(&is_explained)?;
-        go_to(page, GUESS)?;
-        page.wait_for(&format!("{GUESS} .replay .stroked"))?;
+        go_to(page, QUESTION)?;
+        let seen = page.eval(&format!("document.querySelector(\"{QUESTION}\").innerText"))?.to_string();
+        ensure!(seen.contains("let 5 requests pass"), "the explanation waits: {seen}");
+        page.wait_for(&format!("{QUESTION} .replay[aria-label=Pause]"))?;
+        page.wait_for(&format!("{QUESTION} .replay .stroked"))?;
         for step in [TASK, "[data-step='edge.1']", "[data-step='clients.2']"] {
             go_to(page, step)?;
         }
-        page.wait_gone(&format!("{GUESS} canvas"))?;
+        page.wait_gone(&format!("{QUESTION} canvas"))?;
         equal("the heights of the steps", page.eval(HEIGHTS)?, before)?;
     }
-    page.follow("#/courses")?;
-    page.wait_text(".missed", "How many pass?")?;
+    page.assert_clean()
+}
+
+fn the_first_screen_answers_and_has_one_thing_to_press(page: &mut Page) -> Result<()> {
+    const PICTURE: &str = "document.querySelector('.first-answer .live-place').textContent";
+    for (width, height) in [(1280, 800), (390, 844)] {
+        page.size(width, height)?;
+        page.open("quorum.html")?;
+        page.wait_for(".first-answer canvas[width]")?;
+        for part in [".first-answer .pill", ".in-short .prose", ".start-reading a"] {
+            let bottom = page.eval(&format!("document.querySelector('{part}').getBoundingClientRect().bottom"))?;
+            ensure!(bottom.as_f64() <= Some(height.into()), "{part} ends at {bottom}, below the first screen");
+        }
+        page.press(".first-answer", "Let Ben wait for only 2")?;
+        page.wait_until(&format!("/stale/i.test({PICTURE})"))?;
+        page.wait_text(".first-answer .pill", "Let Ben wait for 3")?;
+    }
+    page.assert_clean()
+}
+
+fn a_guess_plays_its_variation(page: &mut Page) -> Result<()> {
+    page.open("quorum.html")?;
+    go_to(page, ".passage:has(.guess-strip)")?;
+    equal("the reply before a guess", page.eval("document.querySelector('.reply').innerText")?, json!(""))?;
+    page.click(".guess-strip button:not([data-right])")?;
+    page.wait_until("document.querySelector('.reply').innerText.startsWith('Not quite.')")?;
+    page.wait_for(".passage[data-changed] .replay .stroked")?;
+    page.click(".passage[data-changed] .reset")?;
+    page.wait_gone("[data-changed]")?;
+    page.assert_clean()
+}
+
+fn a_deeper_chapter_is_a_page_of_its_own(page: &mut Page) -> Result<()> {
+    let single_file = crate::setup::file_url(&page.dist().join("moving-parts.html"))?;
+    for address in [page.url() + "quorum.html", single_file + "#/quorum/read"] {
+        page.goto(&address)?;
+        page.click("[data-alive] .deeper [data-leads-to=sloppy]")?;
+        page.wait_text("[data-alive] h1", "sloppy quorum")?;
+        go_to(page, ".passage")?;
+        page.click(".mark-done")?;
+        page.click(".ways-out a")?;
+        page.wait_for(".deeper [data-leads-to=sloppy][data-finished]")?;
+        page.back()?;
+        page.wait_text("[data-alive] h1", "sloppy quorum")?;
+    }
+    Ok(())
+}
+
+fn a_released_address_leads_to_its_step(page: &mut Page) -> Result<()> {
+    page.open("quorum.html#/quorum/sloppy.2")?;
+    page.wait_for("[data-step='sloppy.2'] canvas[width]")?;
+    // The article skips this step.
+    page.follow("#/quorum/one-copy.2")?;
+    page.wait_text(".lesson h1", "A crash")?;
+    page.back()?;
+    page.wait_for("[data-step='sloppy.2'] canvas[width]")?;
+    page.assert_clean()
+}
+
+fn a_chapter_is_ticked_by_its_task_and_not_by_scrolling(page: &mut Page) -> Result<()> {
+    page.open("rate-limiting.html")?;
+    go_to(page, "[data-chapter=bucket] .passage:last-of-type")?;
+    page.wait_until("localStorage['moving-parts.progress.1']?.includes('bucket')")?;
+    equal("ticks after scrolling", page.count("[data-finished]")?, 0)?;
+    go_to(page, TASK)?;
+    page.click(&format!("{TASK} .solve"))?;
+    page.wait_for(".toc [data-leads-to=bucket][data-finished]")?;
+    page.reload()?;
+    page.wait_for(".toc [data-leads-to=bucket][data-finished]")?;
     page.assert_clean()
 }
 
@@ -54,7 +122,7 @@ fn a_task_is_solved_by_keyboard_and_stays_solved(page: &mut Page) -> Result<()> 
     go_to(page, TASK)?;
     page.run("document.querySelector(arguments[0] + ' input').focus()", &[json!(TASK)])?;
     page.keys("ArrowRight", 2)?;
-    page.wait_text(&state, "Not yet")?;
+    page.wait_text(&state, "The goal is lower.")?;
     page.wait_text(&format!("{TASK} .fact .n"), "5")?;
     page.keys("ArrowRight", 2)?;
     page.wait_text(&state, "Done")?;
@@ -90,7 +158,7 @@ fn a_term_is_defined_and_leads_to_its_step(page: &mut Page) -> Result<()> {
     page.wait_gone(".definition")?;
     page.key("Enter")?;
     page.click(".definition a")?;
-    page.wait_text(":target ~ .part h2", "A bucket and a burst")?;
+    page.wait_text(":target h2", "A bucket and a burst")?;
     page.assert_clean()
 }
 
@@ -100,10 +168,7 @@ fn it_can_be_read_without_scripts(page: &mut Page) -> Result<()> {
     page.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": false }))?;
     page.wait_until("document.querySelector(':target img').naturalWidth === 760")?;
     let seen = page.eval("document.querySelector(':target').innerText")?.to_string();
-    ensure!(
-        seen.contains("let 5 requests pass") && seen.contains("Answer: it is 5") && !seen.contains("Just show me"),
-        "{seen}"
-    );
+    ensure!(seen.contains("let 5 requests pass") && seen.contains("How many pass?"), "{seen}");
     equal("live figures", page.count("canvas")?, 0)
 }
 
@@ -114,8 +179,8 @@ fn the_single_file_has_articles(page: &mut Page) -> Result<()> {
     page.wait_for("[data-step='bucket.5'] canvas[width]")?;
     page.run("dispatchEvent(new Event('beforeprint'))", &[])?;
     equal("stills on paper", page.count(".on-paper")?, page.count(".frame")?)?;
-    page.scroll_to(".next-topic")?;
-    page.wait_until("document.querySelector('.next-topic img').naturalWidth > 0")?;
+    page.scroll_to(".recap")?;
+    page.wait_until("document.querySelector('.recap img').naturalWidth > 0")?;
     page.click(".next-topic")?;
     page.wait_text("h1", "Retries")
 }

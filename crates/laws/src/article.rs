@@ -1,0 +1,138 @@
+//! Laws for a topic's article: it is short, it is whole without an answer, and its words fit its pictures.
+
+use crate::screen::{assert_none, extremes, fault};
+use crate::steps::{LessonStep, steps};
+use draw::svg::svg;
+use explainer::lesson::{Attempt, Input, Outline, Variation, shortfall, timing};
+use explainer::prose::{self, Piece, blocks::blocks};
+use explainer::snapshots::{self, Screen};
+use explainer::{Player, Registration, View, handout};
+
+const MOST_MINUTES: u32 = 15;
+const MOST_FIGURES: usize = 15;
+/// What the first screen of a phone has room for, and the strip of a guess.
+const MOST_LETTERS_IN_SHORT: usize = 260;
+const MOST_LETTERS_IN_CAPTION: usize = 90;
+const MOST_LETTERS_IN_GUESS: usize = 110;
+
+fn at_rest(topic: &Registration, attempt: &Attempt) -> Box<dyn Player> {
+    (topic.entry.open)(&attempt.link_at(attempt.until)).0
+}
+
+/// The runs that one move of one control makes.
+fn single_moves(topic: &Registration, at: &LessonStep) -> Vec<Attempt> {
+    let mut all = Vec::new();
+    for control in &at.step.controls {
+        match control.input(at.begun().schema()) {
+            Ok(Input::Button { action }) => all.extend(at.step.with_moves(topic.entry, &[action.into()])),
+            _ => all.extend(extremes(at, control)),
+        }
+    }
+    all
+}
+
+pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Registration) {
+    for at in steps(topic).filter(|at| at.lesson.is_in_short()) {
+        let (place, step) = (&at.place, at.step);
+        assert!(Outline::of((topic.entry.lessons)()).in_short.is_some(), "{place}: this must be the last lesson");
+        assert!(at.number == 1 && step.prompt().is_empty(), "{place}: write one step, without question or task");
+        assert_eq!(step.controls.len(), 1, "{place}: controls");
+        assert_eq!(blocks(step.lead).len(), 3, "{place}: paragraphs before the line ---");
+        for (text, most) in [(step.lead, MOST_LETTERS_IN_SHORT), (step.text, MOST_LETTERS_IN_CAPTION)] {
+            let letters = prose::blocks::plain(text, &at.ended().readouts()).chars().count();
+            assert!(letters <= most, "{place}: “{text}” has {letters} letters, more than {most}");
+        }
+        for attempt in single_moves(topic, &at).iter().chain([&step.attempt()]) {
+            let mut run = at_rest(topic, attempt);
+            for screen in Screen::OPENING {
+                assert_eq!(
+                    fault(&snapshots::of_step(&mut *run, step, screen), screen),
+                    None,
+                    "{place}: {}",
+                    screen.name
+                );
+            }
+        }
+    }
+}
+
+/// This holds for each topic that has a lesson “In short”.
+pub fn the_main_way_is_short(topic: &Registration) {
+    let (outline, pace) = (Outline::of((topic.entry.lessons)()), topic.entry.meta.pace);
+    if outline.in_short.is_some() {
+        let (seconds, minutes) = (timing::main_way_seconds(outline, pace), timing::main_way_minutes(outline, pace));
+        assert!(seconds <= u64::from(60 * MOST_MINUTES), "the main way takes {seconds} s");
+        assert!(minutes <= MOST_MINUTES, "the contents add up to {minutes} minutes");
+        assert!(outline.figures() <= MOST_FIGURES, "the main way has {} figures", outline.figures());
+    }
+}
+
+pub fn a_chapter_has_a_figure_and_at_most_one_guess(topic: &Registration) {
+    for lesson in (topic.entry.lessons)() {
+        assert!(!lesson.told_steps().is_empty(), "{}: the article skips every step", lesson.file);
+        let guesses = lesson.steps.iter().filter(|step| !step.staging.guess.is_empty()).count();
+        assert!(guesses <= 1, "{} has {guesses} guesses", lesson.file);
+    }
+    for at in steps(topic) {
+        let (place, step) = (&at.place, at.step);
+        let Ok(Some(guess)) = Variation::read(&step.staging) else { continue };
+        assert!(step.is_told() && step.task.is_none(), "{place}: a task or a skipped step shows no guess");
+        assert!(prose::plain(guess.question, &[]).chars().count() <= MOST_LETTERS_IN_GUESS, "{place}: a long guess");
+        let mut changed = at_rest(topic, &step.with_moves(topic.entry, &guess.moves).expect(place));
+        assert_ne!(changed.digest(), at.ended().digest(), "{place}: the guess changes nothing");
+        for screen in [Screen::ARTICLE, Screen::ARTICLE_PHONE] {
+            assert_eq!(fault(&snapshots::of_step(&mut *changed, step, screen), screen), None, "{place}: its guess");
+        }
+    }
+}
+
+/// A thing is drawn if the reader can point at it, or if pointing at its name changes the picture.
+fn is_drawn(run: &mut dyn Player, at: &LessonStep, thing: &str, screen: Screen) -> bool {
+    let Some(subject) = run.subject(thing) else { return false };
+    let view = View { follow: None, ..at.view(run, (screen.width, screen.height, screen.text)) };
+    let plain = handout::picture(run, at.step, &view);
+    if plain.hits().any(|(_, hit)| hit.subject == Some(subject)) {
+        return true;
+    }
+    let lit = handout::picture(run, at.step, &View { focus: Some(subject), ..view });
+    svg(&lit, Default::default(), "") != svg(&plain, Default::default(), "")
+}
+
+/// On a desk and on a phone. The words before a figure may be about its first frame.
+pub fn what_a_text_points_at_is_drawn(topic: &Registration) {
+    let mut wrong = Vec::new();
+    for at in steps(topic) {
+        let (before, after) = at.step.texts();
+        let screens = if at.lesson.is_in_short() {
+            Screen::OPENING
+        } else {
+            [Screen::in_article(at.step), Screen::ARTICLE_PHONE]
+        };
+        let texts = [
+            ([before, at.step.prompt()].join(" "), vec![at.ended(), at.begun()]),
+            (after.into(), vec![handout::explained(topic.entry, at.step)]),
+        ];
+        for (text, mut runs) in texts {
+            for piece in prose::pieces(&text) {
+                let Piece::About(words, thing) = piece else { continue };
+                let lacks = |screen: &Screen| !runs.iter_mut().any(|run| is_drawn(&mut **run, &at, thing, *screen));
+                if let Some(screen) = screens.into_iter().find(lacks) {
+                    wrong.push(format!("{}: [{words}]({thing}) is not drawn on {}", at.place, screen.name));
+                }
+            }
+        }
+    }
+    assert_none(wrong);
+}
+
+pub fn a_missed_task_says_why(topic: &Registration) {
+    let mut wrong = Vec::new();
+    for at in steps(topic) {
+        let Some(task) = &at.step.task else { continue };
+        let mut runs = single_moves(topic, &at).into_iter().map(|attempt| at_rest(topic, &attempt)).chain([at.ended()]);
+        if let Some(run) = runs.find(|run| !task.is_solved(&**run) && shortfall::explain(at.step, &**run).is_none()) {
+            wrong.push(format!("{}: add a line “Not yet” for {}", at.place, link::write(&run.link())));
+        }
+    }
+    assert_none(wrong);
+}
