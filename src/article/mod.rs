@@ -129,7 +129,7 @@ fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pi
     let steps = link::write(&lesson.link(lesson.first_step()));
     let ways = tag("p").class("chapter-ways").children([
         button("mark-done").text("Mark as done"),
-        link(&steps).text(&format!("All {} steps, with predictions", lesson.steps.len())),
+        link(&steps).text("Step by step, with predictions"),
         link(&["?present", &steps].concat()).text("Slides"),
         link(&["?handout", &steps].concat()).text("Handout"),
     ]);

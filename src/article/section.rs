@@ -39,7 +39,7 @@ pub fn section(entry: &Entry, lesson: &'static Lesson, index: usize, pictures: &
         return section.child(div("task").children(parts));
     }
     let figure = tag("figure").child(picture).child(div("under").children([bar, foot]));
-    section.child(figure).children(guess(entry, step, words)).child(after)
+    section.child(figure).child(after).children(guess(entry, step, words))
 }
 
 /// The still, and the place of the live picture over it.
@@ -75,7 +75,8 @@ fn answer(step: &Step, readouts: &[Readout]) -> Option<Html> {
     Some(tag("p").text("The answer: ").child(tag("b").class("figure").text(right.trim_end_matches('.'))).text("."))
 }
 
-/// A light offer under the figure. The reply is hidden until the reader chooses.
+/// A light offer. It follows the explanation, which would otherwise read as its answer. The reply
+/// is hidden until the reader chooses.
 fn guess(entry: &Entry, step: &Step, words: Words) -> Option<Html> {
     let guess = Variation::read(&step.staging).ok()??;
     let attempt = step.with_moves(entry, &guess.moves)?;
@@ -87,7 +88,7 @@ fn guess(entry: &Entry, step: &Step, words: Words) -> Option<Html> {
         .enumerate()
         .map(|(index, (label, _))| button("").flag("data-right", index == right).text(label));
     let reply = tag("p").child(tag("b")).text(" ").child(Words { readouts: &readouts, ..words }.line(guess.reply));
-    let reply = reply.text(" ").child(button("linkish reset").text("Undo this, and read on"));
+    let reply = reply.text(" ").child(button("linkish").text("Watch it ↑"));
     Some(div("guess-strip").children([
         tag("p").child(tag("small").text("Guess, if you like ")).child(words.line(guess.question)),
         div("options").children(options),

@@ -59,12 +59,12 @@ pub static HEADLINES: [Headline; 6] = [
         name: "The hash ring",
         figure: Figure {
             topic: "hash-ring",
-            run: "names=shop&servers=3&vnodes=2&keys=24&do=0s:lookup(mug:9151);3.3s:add;8s:lookup(hat:224);\
+            run: "names=shop&servers=3&vnodes=1&keys=24&do=0s:lookup(mug:9151);3.3s:add;8s:lookup(hat:224);\
                   14s:lookup(lamp:231);20s:lookup(umbrella:1513);26s:lookup(mug:9151)&t=4.15",
             desk: Form { parts: &["mod-n"], ..DESK },
             phone: PHONE,
         },
-        about: "A shop spreads its products, the “keys”, over its servers. Each server stands twice, to even out the shares.",
+        about: "A shop spreads its products, the “keys”, over its servers.",
         presses: &[("Add a server", "add"), ("Crash a server", "crash(2)"), ("Add a server", "add")],
     },
     Headline {

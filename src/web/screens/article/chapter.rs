@@ -22,7 +22,8 @@ impl Chapter {
         for link in chapter.links(root) {
             link.flag("data-finished", move || is_finished.get());
         }
-        let tick = chapter.section(root).find(".mark-done").pressed(move || is_finished.get());
+        let tick = chapter.section(root).find(".mark-done").flag("data-done", move || is_finished.get());
+        let tick = tick.text(move || if is_finished.get() { "Done" } else { "Mark as done" }.to_string());
         tick.on("click", move |_| chapter.set_finished(!is_finished.get_untracked()));
         chapter
     }
@@ -62,7 +63,9 @@ impl Chapter {
         };
         // A reader who goes on skips what is left.
         let way = way.class("go-on").on("click", move |_| self.set_finished(true));
-        let words = p(&format!("That was lesson {position} in ")).child(to_course().class("to-course"));
+        let words = p(&format!("That was lesson {position} in "))
+            .child(to_course().class("to-course"))
+            .child(el("span").text(". Going on ticks it."));
         section.child(div("signpost").child([words, way]).child(next.and_then(courses::thumbnail)));
     }
 }

@@ -187,20 +187,25 @@ fn bind_guess(section: &El, figure: Figure, page: PageState, step: &'static Step
     let chosen = State::new(figure.memory().guess);
     let options = strip.find_all(".options button");
     let right = options.iter().position(|option| option.node().is_some_and(|it| it.has_attribute("data-right")));
+    let play = move || {
+        if let Ok(Some(variation)) = Variation::read(&step.staging) {
+            page.restart_step(step.with_moves(figure.article.entry, &variation.moves));
+        }
+    };
     for (index, option) in options.into_iter().enumerate() {
-        let frame = section.find(".frame");
         option.pressed(move || chosen.get() == Some(index)).on("click", move |_| {
             chosen.set(chosen.get_untracked().or(Some(index)));
-            if let Some(frame) = frame.node().filter(|frame| frame.get_bounding_client_rect().top() < 0.0) {
-                frame.scroll_into_view();
-            }
-            if let Ok(Some(variation)) = Variation::read(&step.staging) {
-                page.restart_step(step.with_moves(figure.article.entry, &variation.moves));
-            }
+            play();
         });
     }
+    let frame = section.find(".frame");
+    strip.find(".reply button").on("click", move |_| {
+        if let Some(frame) = frame.node() {
+            frame.scroll_into_view();
+        }
+        play();
+    });
     strip.find(".reply b").text(move || if chosen.get() == right { "Right." } else { "Not quite." }.to_string());
-    transport::bind_reset(strip.find(".reset"), page, strip.find("[data-right]"));
     strip.flag("data-answered", move || chosen.get().is_some());
     chosen
 }
