@@ -5,7 +5,7 @@ use explainer::snapshots::Screen;
 use explainer::{Parts, View};
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{TOPICS, find};
-use moving_parts::markup::{Words, address};
+use moving_parts::markup::{Words, address, escaped};
 
 #[test]
 fn every_term_has_a_definition_and_a_step_that_teaches_it() {
@@ -35,7 +35,7 @@ fn every_step_s_address_has_its_figure_or_leads_on_to_the_step() {
                 }
                 let leads_to = |to: String| pages[0].html.contains(&format!("\"{to}\" class=\"forward\" id=\"{id}\""));
                 if !step.is_told() {
-                    assert!(index == 0 || leads_to(link::write(&lesson.link(index))), "{id}");
+                    assert!(index == 0 || leads_to(escaped(&link::write(&lesson.link(index)))), "{id}");
                     continue;
                 }
                 assert!(page.name == slug || leads_to(format!("{}.html#{id}", page.name)), "{id}");

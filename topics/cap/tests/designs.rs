@@ -44,7 +44,7 @@ fn each_design_keeps_what_it_promises_and_no_more() {
         let worlds = Vec::from_iter((0..40).map(|seed| stormy_run(design, seed)));
         for (place, guarantee) in Guarantee::ALL.into_iter().enumerate() {
             let always = worlds.iter().all(|world| verdict(world, guarantee) == Verdict::Holds);
-            assert_eq!(always, place >= strongest, "{design:?}: {}", claims[place].0);
+            assert_eq!(always, place >= strongest, "{design:?}: {}", claims[place].key);
         }
         assert_eq!(worlds.iter().all(|world| world.violations.holds(AVAILABLE)), strongest > 0, "{design:?}");
         assert!(worlds.iter().all(replicas::agree), "{design:?}");

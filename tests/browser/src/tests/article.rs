@@ -48,7 +48,6 @@ fn nothing_jumps_and_only_near_figures_have_a_run(page: &mut Page) -> Result<()>
 }
 
 fn the_first_screen_answers_and_has_one_thing_to_press(page: &mut Page) -> Result<()> {
-    const PICTURE: &str = "document.querySelector('.first-answer .live-place').textContent";
     for (width, height) in [(1280, 800), (390, 844)] {
         page.size(width, height)?;
         page.open("quorum.html")?;
@@ -58,7 +57,7 @@ fn the_first_screen_answers_and_has_one_thing_to_press(page: &mut Page) -> Resul
             ensure!(bottom.as_f64() <= Some(height.into()), "{part} ends at {bottom}, below the first screen");
         }
         page.press(".first-answer", "Let Ben wait for only 2")?;
-        page.wait_until(&format!("/stale/i.test({PICTURE})"))?;
+        page.wait_for(".first-answer canvas[aria-label*='they may share none']")?;
         page.wait_text(".first-answer .pill", "Let Ben wait for 3")?;
     }
     page.assert_clean()

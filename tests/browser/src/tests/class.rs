@@ -125,7 +125,7 @@ fn steps_have_their_charts(page: &mut Page) -> Result<()> {
     page.goto(&format!("{}?embed&controls=play,lesson#/quorum?lesson=tail.5", page.url()))?;
     page.wait_for(".step-charts canvas")?;
     // On the page for readers without scripts, the charts are SVG files.
-    let file = "fetch('quorum.html').then((it) => it.text()).then((it) => it.match(/charts.quorum.tail.5-grid.svg/)?.[0] ?? '').then((it) => fetch(it)).then((it) => it.text())";
+    let file = "fetch('quorum--tail.html').then((it) => it.text()).then((it) => it.match(/charts.quorum.tail.5-grid.svg/)?.[0] ?? '').then((it) => fetch(it)).then((it) => it.text())";
     let file = page.eval(file)?;
     ensure!(file.as_str().is_some_and(|it| it.starts_with("<svg") && it.contains("W = 3")), "{file}");
     page.assert_clean()

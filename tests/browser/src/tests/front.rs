@@ -135,11 +135,11 @@ fn the_search_works_by_keyboard_and_by_pointer(page: &mut Page) -> Result<()> {
     search_finds(page, "R + W > N", "Majorities")?;
     page.key("ArrowDown")?;
     page.key("Enter")?;
-    page.wait_text(".toc [aria-current]", "Linearizability")?;
+    page.wait_text(".reading h1", "Linearizability")?;
     page.back()?;
     search_finds(page, "why is my consumer idle", "More consumers than partitions")?;
     page.click(".matches a")?;
-    page.wait_text(".toc [aria-current]", "More consumers than partitions")?;
+    page.wait_text(".reading h1", "More consumers than partitions")?;
     page.back()?;
     search_finds(page, "kafka", "Kafka")?;
     let covered = "[...document.querySelectorAll('.matches a')].filter((it) => {

@@ -260,6 +260,11 @@ fn an_article_and_a_task(page: &mut Page) -> Result<()> {
     page.open("rate-limiting.html")?;
     page.wait_for(".frame canvas[width]")?;
     checks.look(page, "an article")?;
+    for address in ["quorum.html", "quorum--sloppy.html"] {
+        page.open(address)?;
+        page.wait_for(".frame canvas[width]")?;
+        checks.look(page, address)?;
+    }
     page.follow("#/rate-limiting?lesson=bucket.6")?;
     page.wait_for(".step-task")?;
     checks.look(page, "a task")?;

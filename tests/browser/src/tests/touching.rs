@@ -35,7 +35,7 @@ fn an_own_lesson_has_an_opening_controls_a_task_and_a_recap(page: &mut Page) -> 
     page.wait_text(".tell", "The bucket holds five tokens")?;
     page.click(".steps .next")?;
     page.click(".task-help summary")?;
-    page.press(".task-help", "Show a solution")?;
+    page.press(".task-help", "show a solution")?;
     page.wait_text(".told", "Now 9 pass.")?;
     page.click(".steps .next")?;
     page.wait_text(".lesson h1", "What to remember")?;
@@ -61,7 +61,7 @@ fn an_author_sets_a_task_and_is_told_when_its_solution_fails(page: &mut Page) ->
     page.wait_gone(".to-do li")?;
     page.press(".writing", "Play")?;
     page.click(".task-help summary")?;
-    page.press(".task-help", "Show a solution")?;
+    page.press(".task-help", "show a solution")?;
     page.wait_text(".told", "Well done.")?;
     page.assert_clean()
 }
