@@ -1,9 +1,17 @@
 //! The ways to the parts of a topic's screens, as a reader takes them.
 
 use anyhow::{Context, Result};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::page::Page;
+
+/// Lists each new caption from now on.
+const NOTE_CAPTIONS: &str = "const now = () => document.querySelector('.caption')?.textContent;
+    let last = now();
+    window.captions = [];
+    window.captionObserver?.disconnect();
+    window.captionObserver = new MutationObserver(() => { if (now() !== last) captions.push(last = now()); });
+    captionObserver.observe(document.body, { subtree: true, childList: true, characterData: true });";
 
 impl Page<'_> {
     /// Chooses a line of the top bar's menu.
@@ -36,13 +44,17 @@ impl Page<'_> {
         self.wait_for(".numbers .figures")
     }
 
-    /// Waits for words in the caption. If the picture has a note, Explore keeps the caption in a fold.
+    /// Waits for words in the caption. If the picture has a note, Explore keeps the caption in a fold. A caption that has
+    /// come and gone since the previous call counts, because a run does not wait for the driver.
     pub fn wait_caption(&self, words: &str) -> Result<()> {
         self.wait_for(".stage canvas")?;
         if self.count(".caption")? == 0 {
             self.numbers()?;
         }
-        self.wait_text(".caption", words)
+        let shown = "[...window.captions ?? [], document.querySelector('.caption')?.textContent]";
+        self.wait_until(&format!("{shown}.some(it => it?.replace(/\\s+/g, ' ').includes({}))", json!(words)))
+            .with_context(|| format!("the captions were {}", self.eval(shown).unwrap_or_default()))?;
+        self.run(NOTE_CAPTIONS, &[]).map(drop)
     }
 
     /// Opens the fold with the charts, and scrolls to them, so that they are loaded.

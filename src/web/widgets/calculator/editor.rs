@@ -161,7 +161,7 @@ pub fn editor(page: PageState) -> Vec<El> {
             // A line's step-by-step calculation includes results from other lines, so rebuild it when any result
             // changes.
             let results: Vec<_> = content.notes.iter().map(|note| (&note.result, &note.fault)).collect();
-            key(&(line, &content.text, note, results, own_lines::replaced(page, &content.text).is_some()))
+            key(&(line, &content.text, note, results))
         },
         move || {
             let content = below.borrow();
@@ -202,8 +202,6 @@ pub fn editor(page: PageState) -> Vec<El> {
                     parts.push(p(&format!("Lines with further errors: {more}.")).class("wrong"));
                 }
             }
-            let put_back = |text: String| button("Put my own lines back", move || page.write(&text)).class("linkish");
-            parts.extend(own_lines::replaced(page, &content.text).map(put_back));
             parts
         },
     );
@@ -212,10 +210,29 @@ pub fn editor(page: PageState) -> Vec<El> {
         (true, 0) => format!("{label}: A"),
         (true, _) => format!("{label}: B"),
     };
-    let head = div("pad-head").child(el("h2").class("small").text(title));
+    let replaced = move || {
+        updates.track();
+        own_lines::replaced(page, &content.borrow().text)
+    };
+    let head = div("pad-head").child(el("h2").class("small").text(title)).child(put_back_button(page, replaced));
     let mut parts = vec![head, sheet.child(lines).child(field), under];
     parts.extend(copy_buttons(page));
     parts
+}
+
+/// It stands above the results, which are built anew while they are sampled. Among them, it would lose a press.
+fn put_back_button(page: PageState, replaced: impl Fn() -> Option<String> + Clone + 'static) -> El {
+    let lines = replaced.clone();
+    let put_back = move || {
+        if let Some(text) = untrack(&lines) {
+            page.write(&text);
+        }
+    };
+    let offered = replaced.clone();
+    div("contents").live(
+        move || u64::from(replaced().is_some()),
+        move || Vec::from_iter(offered().map(|_| button("Put my own lines back", put_back.clone()).class("linkish"))),
+    )
 }
 
 /// A button for each other form in which the text can be copied.

@@ -83,7 +83,7 @@ fn own_lines_outlast_a_scenario(page: &mut Page) -> Result<()> {
     page.click(".scenarios a:last-child")?;
     page.wait_until(&format!("document.querySelector('{FIELD}')?.value.includes('mine') === false"))?;
     page.tab("Path")?;
-    page.press(".pad-under", "Put my own lines back")?;
+    page.press(".pad-head", "Put my own lines back")?;
     page.wait_until(&format!("document.querySelector('{FIELD}').value === 'mine: 7 ms'"))?;
     page.assert_clean()
 }

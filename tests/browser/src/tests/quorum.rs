@@ -77,6 +77,7 @@ fn pressing_a_price_holds_it_up(page: &mut Page) -> Result<()> {
     page.size(1280, 800)?;
     page.open("#/quorum?delay=worst&do=0:write(1,x)&t=40ms")?;
     page.wait_for(".stage canvas[width]")?;
+    page.wait_caption("")?;
     let (x, y) = page.find(STAGE, "Hold up the write to C")?;
     page.click_at(x, y)?;
     page.wait_caption("The write to C is held up.")?;

@@ -72,7 +72,7 @@ fn nothing_is_painted_while_nothing_moves(page: &mut Page) -> Result<()> {
 
 fn a_join_has_a_caption_figures_and_a_link(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?t=2")?;
-    page.wait_for(".actions button")?;
+    page.wait_caption("1,000 keys on 5 servers")?;
     page.click(".actions button")?;
     page.wait_caption("cache-6 joins.")?;
     page.numbers()?;

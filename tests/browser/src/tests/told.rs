@@ -82,7 +82,8 @@ fn a_run_is_announced_at_a_calm_pace(page: &mut Page) -> Result<()> {
         // If the reader goes to the next event, its announcement comes at once.
         if moves {
             page.key("Home")?;
-            sleep(Duration::from_millis(300));
+            // The last announcement may be of that very event.
+            page.wait_until("[...document.querySelectorAll('.heard[role=status]')].every(it => !it.textContent)")?;
             page.run("said.length = 0", &[])?;
             page.key("ArrowRight")?;
             page.wait_until("said.length > 0")?;
