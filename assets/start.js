@@ -7,7 +7,9 @@ const { dataset } = document.documentElement;
 const isFigure = /[?&]embed\b/.test(location.search) || "figures" in dataset;
 const page = (location.hash || dataset.link)?.match(/^#\/?([\w-]+)/)?.[1] ?? dataset.page?.split("--")[0] ?? "index";
 if (/[?&]lesson-text=/.test(location.hash)) request("own_lesson");
-if (!["index", "checked", "courses"].includes(page)) {
+if (["practice", "revise", "exam", "homework"].includes(page)) {
+  request(page === "homework" ? "exam" : page);
+} else if (!["index", "checked", "courses"].includes(page)) {
   const isArticle = dataset.screen === "article" || /^#\/[\w-]+\/\w/.test(location.hash);
   request(isFigure ? "figure" : isArticle ? "article" : "screens");
   request(page.replaceAll("-", "_") + (isFigure ? "" : "_extras"));

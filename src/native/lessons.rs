@@ -11,12 +11,15 @@ use moving_parts::learning::progress::Progress;
 use std::path::Path;
 use std::{fs, io};
 
-/// Writes `DIR/SLUG.txt` with the lessons of each topic, and the glossary. Fails if one cannot be read, but does not
-/// run them.
+/// Writes `DIR/SLUG.txt` with the lessons of each topic, the glossary and the exercises. Fails if one cannot be read,
+/// but does not run them.
 pub fn write(dir: &Path) -> io::Result<()> {
     fs::create_dir_all(dir)?;
     fs::write(dir.join("glossary.txt"), glossary::file()?)?;
-    let mut mistakes = Vec::new();
+    let exercises: String =
+        TOPICS.iter().map(|topic| practice::library::bundle(topic.entry.meta.slug)).collect::<io::Result<_>>()?;
+    fs::write(dir.join("exercises.txt"), &exercises)?;
+    let mut mistakes = Vec::from_iter(practice::library::read(&exercises).err().map(|mistake| mistake.to_string()));
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
         let bundle: &str = library::bundle(slug)?.leak();

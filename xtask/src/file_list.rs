@@ -63,6 +63,7 @@ fn purpose<'a>(name: &str, slugs: &[&'a str]) -> (Role, Option<&'a str>) {
     let topic = slugs.iter().copied().find(|known| *known == slug);
     let topic = topic.filter(|_| is_module || !folder.is_empty() || name.ends_with(".html"));
     let role = match folder {
+        "lessons" if stem == "exercises" => Role::Site,
         "lessons" => Role::Figure,
         "posters" | "cards" => Role::Post,
         "" if is_module && (topic.is_some() || FIGURE_MODULES.contains(&stem)) => Role::Figure,

@@ -25,6 +25,8 @@ const NOT_IN_FIRST_LOAD: &[&str] = &[
     "icons/192.png",
     "search.txt",
     "courses.txt",
+    "revise.txt",
+    "practice.css",
     "lessons/",
 ];
 

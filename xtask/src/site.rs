@@ -116,8 +116,11 @@ fn address(text: &str) -> std::result::Result<String, String> {
 /// The style sheet of every page, and the one that a figure does without.
 pub const STYLE: &str = "style.css";
 pub const SITE_STYLE: &str = "site.css";
+/// It loads with practice, revision and exams.
+pub const PRACTICE_STYLE: &str = "practice.css";
 /// The files in `assets/` that each consists of.
-const STYLE_SOURCES: [(&str, &[&str]); 2] = [
+const STYLE_SOURCES: [(&str, &[&str]); 3] = [
+    (PRACTICE_STYLE, &["exercise.css", "revise.css", "exam.css"]),
     (STYLE, &["loading.css", "app.css", "page.css", "words.css"]),
     (
         SITE_STYLE,
@@ -136,7 +139,7 @@ const STYLE_SOURCES: [(&str, &[&str]); 2] = [
 
 pub const WORKER: &str = "service-worker.js";
 /// Readers wait for these files, so they lose their comments.
-const MINIFIED: [&str; 5] = [STYLE, SITE_STYLE, "boot.js", "start.js", "embed.js"];
+const MINIFIED: [&str; 6] = [STYLE, SITE_STYLE, PRACTICE_STYLE, "boot.js", "start.js", "embed.js"];
 
 /// The contents of files by their paths.
 pub type Files = BTreeMap<String, Vec<u8>>;

@@ -56,19 +56,23 @@ impl Evidence {
         }
     }
 
-    /// Hides the value of a readout until the question is answered, and shows only its label.
-    pub fn hidden(self, step: &Step, answer: &str) -> Evidence {
+    /// Hides the value of a readout until the question is answered, and shows only its label. `None` if the label would
+    /// give the answer away.
+    pub fn hidden(self, step: &Step, answer: &str) -> Option<Evidence> {
         let mut readout = match self {
             Evidence::Readout(readout) => readout,
-            Evidence::Check(check) => return open(&check),
+            Evidence::Check(check) => return Some(open(&check)),
         };
         // The lesson's own label is in the plural, whatever the hidden value.
         let label = if let Fact::Named(_, label) = step.fact { label } else { &readout.label };
         // Drops the label's text after a semicolon, because it may contain another value.
         let first = label.split(';').next().unwrap_or_default().to_string();
         let is_singular = readout.text == "1" && readout.unit.is_empty() && !matches!(step.fact, Fact::Named(..));
-        readout.label = if is_singular || reveals_answer(&first, answer) { "what is asked here".into() } else { first };
-        Evidence::Readout(readout.unknown())
+        if is_singular || reveals_answer(&first, answer) {
+            return None;
+        }
+        readout.label = first;
+        Some(Evidence::Readout(readout.unknown()))
     }
 }
 

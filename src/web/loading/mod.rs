@@ -2,6 +2,7 @@
 //! dialogs, exports and other things that most visits do without. `xtask` splits the program at the functions marked
 //! with `wasm_split`, which stand beside what they load.
 
+pub mod exercises;
 pub mod topics;
 
 use crate::web::dom::observers::on_screen;

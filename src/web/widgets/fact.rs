@@ -21,7 +21,7 @@ pub fn fact(page: PageState) -> El {
         match step.ask.as_ref().filter(|_| open && !page.lesson.altered.get()) {
             Some(ask) => {
                 let truth = ask.truth(&page.outcome());
-                Some(found.hidden(step, &truth.map(|truth| truth.shown).unwrap_or_default()))
+                found.hidden(step, &truth.map(|truth| truth.shown).unwrap_or_default())
             }
 
             None if page.time().0 < page.step_end() => Some(so_far(found.pending())),

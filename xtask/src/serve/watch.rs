@@ -25,8 +25,9 @@ pub fn watch(mut seen: Snapshot, mut is_built: bool, builder: &Builder) -> ! {
         let before = std::mem::replace(&mut seen, snapshot());
         let changed =
             BTreeSet::from_iter(before.keys().chain(seen.keys()).filter(|it| before.get(*it) != seen.get(*it)));
-        let is_lesson =
-            |path: &Path| path.starts_with("topics") && path.iter().nth(2).is_some_and(|it| it == "lessons");
+        let is_lesson = |path: &Path| {
+            path.starts_with("topics") && path.iter().nth(2).is_some_and(|it| it == "lessons" || it == "exercises")
+        };
         let lessons = Vec::from_iter(changed.iter().filter(|path| is_lesson(path)));
         let result = if is_built && lessons.len() == changed.len() {
             builder.refresh_lessons(&lessons.iter().filter_map(|path| path.iter().nth(1)?.to_str()).collect())

@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 
 use crate::hashing::without_hash;
 use crate::packer::Packer;
-use crate::site::{Addresses, Files, SITE_STYLE, STYLE};
+use crate::site::{Addresses, Files, PRACTICE_STYLE, SITE_STYLE, STYLE};
 use crate::{glue, licences};
 
 pub const NAME: &str = "moving-parts.html";
@@ -29,7 +29,7 @@ pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<Str
             ("const BYTES = 0;", format!("const BYTES = {};", packed.len())),
         ],
     )?;
-    page(files, program, &printable(&packed), &[STYLE, SITE_STYLE], addresses)
+    page(files, program, &printable(&packed), &[STYLE, SITE_STYLE, PRACTICE_STYLE], addresses)
 }
 
 pub fn figure_page(files: &Files, addresses: &Addresses) -> Result<String> {

@@ -21,10 +21,13 @@ pub fn read_bundle(
     text: &'static str,
     guess: Option<&'static Guess>,
 ) -> impl Iterator<Item = Result<Lesson, Mistake>> {
-    text.split(SEPARATOR).skip(1).map(move |lesson| {
-        let (file, text) = lesson.split_once('\n').unwrap_or((lesson, ""));
-        super::read(file.trim(), text, slug, guess)
-    })
+    files_in(text).map(move |(file, text)| super::read(file, text, slug, guess))
+}
+
+/// The name and the text of each file in a bundle.
+pub fn files_in(bundle: &str) -> impl Iterator<Item = (&str, &str)> {
+    let files = bundle.split(SEPARATOR).skip(1).map(|file| file.split_once('\n').unwrap_or((file, "")));
+    files.map(|(name, text)| (name.trim(), text))
 }
 
 /// Makes the lessons in a bundle those of an explainer. Returns the mistakes of the lessons that it leaves out.
@@ -52,7 +55,7 @@ pub fn of<E: crate::Explainer>() -> &'static [Lesson] {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-pub use files::{bundle, folder, mistakes, of};
+pub use files::{bundle, bundle_folder, folder, mistakes, of};
 
 #[cfg(not(target_arch = "wasm32"))]
 mod files {
@@ -68,8 +71,12 @@ mod files {
 
     /// Joins the files of a topic's lessons, in the order of their numbers.
     pub fn bundle(slug: &str) -> io::Result<String> {
+        bundle_folder(folder(slug), "")
+    }
+
+    /// The same for any folder of numbered Markdown files. Their names get the `prefix`.
+    pub fn bundle_folder(folder: PathBuf, prefix: &str) -> io::Result<String> {
         let in_file = |path: &PathBuf, error: io::Error| io::Error::other(format!("{}: {error}", path.display()));
-        let folder = folder(slug);
         let mut names = Vec::new();
         for file in fs::read_dir(&folder).map_err(|error| in_file(&folder, error))? {
             names.push(file?.file_name().to_string_lossy().into_owned());
@@ -84,7 +91,7 @@ mod files {
                 io::ErrorKind::InvalidData => in_file(&path, io::Error::other("this is not UTF-8; save it as that")),
                 _ => in_file(&path, error),
             })?;
-            bundle += &format!("{SEPARATOR}{name}\n{}", text.replace(SEPARATOR, " "));
+            bundle += &format!("{SEPARATOR}{prefix}{name}\n{}", text.replace(SEPARATOR, " "));
         }
         Ok(bundle)
     }

@@ -56,7 +56,10 @@ impl<'a> Line<'a> {
 
     /// The title of a line that begins with `signs`. A draft's title may be empty.
     pub fn heading(self, signs: &str) -> Option<&'a str> {
-        self.text.strip_prefix(signs).filter(|title| title.is_empty() || title.starts_with(' ')).map(str::trim)
+        self.text
+            .strip_prefix(signs)
+            .filter(|title| title.is_empty() || title.starts_with(char::is_whitespace))
+            .map(str::trim)
     }
 
     pub fn goes_deeper(self) -> bool {

@@ -116,7 +116,8 @@ fn head<'a>(mut lines: Lines<'a>, mut topic: &'a str, format: Format) -> Result<
     }
 }
 
-fn slug_of(file: &str) -> Option<&str> {
+/// The name in links of a file such as `01-elect.md`.
+pub fn slug_of(file: &str) -> Option<&str> {
     let (number, slug) = file.strip_suffix(".md")?.split_once('-')?;
     let is_plain = slug.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-');
     (number.parse::<u32>().is_ok() && is_plain && !slug.is_empty()).then_some(slug)
@@ -170,7 +171,7 @@ fn read_properties(step: &mut DraftStep, lines: &mut Lines, format: Format) -> R
 }
 
 /// Whether a line goes on with the one before it.
-fn is_wrapped(line: Line) -> bool {
+pub fn is_wrapped(line: Line) -> bool {
     !line.is_structure() && !line.is_code && line.item().or(line.numbered_item()).is_none()
 }
 
@@ -200,7 +201,7 @@ fn only_paragraph(mut lines: Lines) -> Result<String, Fault> {
 }
 
 /// The lines that begin with `>`: the first of them, and their text.
-fn quotation<'a>(lines: &mut Lines<'a>) -> Option<(Line<'a>, String)> {
+pub fn quotation<'a>(lines: &mut Lines<'a>) -> Option<(Line<'a>, String)> {
     let quoted = |line: Line<'a>| line.text.strip_prefix('>').map(str::trim);
     let (first, text) = lines.take(quoted)?;
     let mut text = String::from(text);

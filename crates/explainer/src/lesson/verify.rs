@@ -105,6 +105,19 @@ fn can_move(step: &DraftStep, player: &mut dyn Player, change: &str) -> bool {
     })
 }
 
+/// A right solution misses its goal if the step ends before its effect.
+fn why_unsolved(task: &Task, solved: &dyn Player) -> String {
+    let (mut later, _) = solved.open_beside(&solved.link());
+    later.seek(later.settled().max(solved.now()));
+    if task.is_solved(&*later) {
+        let (ends, rests) = (time::with_unit(solved.now()), time::with_unit(later.now()));
+        return format!("the step ends at {ends}, before the solution meets the task’s goal; set Until to {rests}");
+    }
+    let is_missed = |text: &&String| !Condition::read(text).is_ok_and(|condition| condition.is_met(solved));
+    let missed = task.goal.iter().find(is_missed).map(|text| link::shorten(text)).unwrap_or_default();
+    format!("the solution does not meet the task’s goal “{missed}”; change one of them")
+}
+
 /// A step's run, at the end of the step.
 pub struct StepRun {
     pub player: Box<dyn Player>,
@@ -192,7 +205,7 @@ impl StepRun {
         };
         let mut all = Vec::from_iter(task.goal.iter().filter_map(|text| fault_of_condition(&*solved, text)));
         if all.is_empty() && !task.is_solved(&*solved) {
-            all.push("the solution does not meet the task’s goal; change one of them".into());
+            all.push(why_unsolved(task, &*solved));
         }
         if task.is_solved(&*self.player) {
             all.push("the task is solved before the reader does anything; change its run or its goal".into());

@@ -1,0 +1,192 @@
+//! Arithmetic and conditions over names: `ceil(load / 2)`, `w + r > n and strong holds`. True is 1, and false is 0.
+
+use sim::decimal;
+
+/// This also bounds the depth of the recursion.
+const MOST_TOKENS: usize = 200;
+/// Values that differ by less than this share are equal, as 0.1 + 0.2 and 0.3 are.
+const ROUNDING: f64 = 1e-9;
+
+pub trait Names {
+    fn value(&self, name: &str) -> Result<f64, String>;
+    fn holds(&self, check: &str) -> Result<bool, String>;
+}
+
+pub fn is_equal(one: f64, other: f64) -> bool {
+    (one - other).abs() <= ROUNDING * one.abs().min(other.abs())
+}
+
+/// A readout without a value counts as NaN, which meets no condition.
+pub fn is_true(value: f64) -> bool {
+    value.abs() > 0.0
+}
+
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+enum Precedence {
+    Lowest,
+    Or,
+    And,
+    Comparison,
+    Sum,
+    Product,
+    Power,
+}
+
+type Operation = fn(f64, f64) -> f64;
+
+fn operator(sign: &str) -> Option<(Precedence, Operation)> {
+    Some(match sign {
+        "or" => (Precedence::Or, |a, b| (is_true(a) || is_true(b)).into()),
+        "and" => (Precedence::And, |a, b| (is_true(a) && is_true(b)).into()),
+        "=" => (Precedence::Comparison, |a, b| is_equal(a, b).into()),
+        "!=" => (Precedence::Comparison, |a, b| (is_true(a - b) && !is_equal(a, b)).into()),
+        "<" => (Precedence::Comparison, |a, b| (a < b && !is_equal(a, b)).into()),
+        ">" => (Precedence::Comparison, |a, b| (a > b && !is_equal(a, b)).into()),
+        "<=" => (Precedence::Comparison, |a, b| (a < b || is_equal(a, b)).into()),
+        ">=" => (Precedence::Comparison, |a, b| (a > b || is_equal(a, b)).into()),
+        "+" => (Precedence::Sum, |a, b| a + b),
+        "-" | "−" => (Precedence::Sum, |a, b| a - b),
+        "*" | "×" => (Precedence::Product, |a, b| a * b),
+        "/" | "÷" => (Precedence::Product, |a, b| a / b),
+        "mod" => (Precedence::Product, f64::rem_euclid),
+        "^" => (Precedence::Power, libm::pow),
+        _ => return None,
+    })
+}
+
+fn call(function: &str, arguments: &[f64]) -> Result<f64, String> {
+    Ok(match (function, arguments) {
+        ("floor" | "ceil", [value]) if is_equal(*value, value.round()) => value.round(),
+        ("floor", [value]) => value.floor(),
+        ("ceil", [value]) => value.ceil(),
+        ("round", [value]) => value.round(),
+        ("abs", [value]) => value.abs(),
+        ("min", [first, others @ ..]) => others.iter().copied().fold(*first, f64::min),
+        ("max", [first, others @ ..]) => others.iter().copied().fold(*first, f64::max),
+        ("if", [condition, then, _]) if is_true(*condition) => *then,
+        ("if", [_, _, otherwise]) => *otherwise,
+        _ => return Err("the functions are floor(x), ceil(x), round(x), abs(x), min(…), max(…) and if(x, y, z)".into()),
+    })
+}
+
+/// A dash within a name belongs to it, as in `moved-keys`.
+fn tokens(text: &str) -> Vec<&str> {
+    let (mut all, mut rest) = (Vec::new(), text.trim());
+    while let Some(first) = rest.chars().next() {
+        let word =
+            |signs: &str| rest.find(|it: char| !it.is_alphanumeric() && !signs.contains(it)).unwrap_or(rest.len());
+        let length = match first {
+            '0'..='9' | '.' => word("."),
+            '<' | '>' | '!' if rest[1..].starts_with('=') => 2,
+            _ if first.is_alphabetic() => word("-_"),
+            _ => first.len_utf8(),
+        };
+        all.push(&rest[..length]);
+        rest = rest[length..].trim_start();
+    }
+    all
+}
+
+pub fn evaluate(text: &str, names: &dyn Names) -> Result<f64, String> {
+    let tokens = tokens(text);
+    if tokens.len() > MOST_TOKENS {
+        return Err(format!("a formula may have {MOST_TOKENS} numbers, names and signs"));
+    }
+    let mut reader = Reader { rest: &tokens, names };
+    let value = reader.above(Precedence::Lowest)?;
+    match reader.rest.first() {
+        Some(token) => Err(format!("a sign such as + or * is missing before “{}”", link::shorten(token))),
+        None => Ok(value),
+    }
+}
+
+struct Reader<'a> {
+    rest: &'a [&'a str],
+    names: &'a dyn Names,
+}
+
+impl Reader<'_> {
+    fn skip(&mut self, token: &str) -> bool {
+        self.rest.first() == Some(&token) && self.rest.split_off_first().is_some()
+    }
+
+    /// Reads on while the operators bind more tightly than `least`.
+    fn above(&mut self, least: Precedence) -> Result<f64, String> {
+        let (mut value, mut previous) = (self.operand()?, Precedence::Lowest);
+        while let Some((precedence, apply)) = self.rest.first().and_then(|sign| operator(sign))
+            && precedence > least
+        {
+            if precedence == previous && matches!(precedence, Precedence::Comparison | Precedence::Power) {
+                return Err("two comparisons need “and” between them, and two powers need brackets".into());
+            }
+            self.rest.split_off_first();
+            (value, previous) = (apply(value, self.above(precedence)?), precedence);
+        }
+        Ok(value)
+    }
+
+    fn operand(&mut self) -> Result<f64, String> {
+        match *self.rest.split_off_first().ok_or("a number is missing at the end")? {
+            "-" | "−" => Ok(-self.above(Precedence::Product)?),
+            "(" => match self.arguments()?[..] {
+                [value] => Ok(value),
+                _ => Err("write numbers in a formula without commas".into()),
+            },
+            other if !other.starts_with(char::is_alphabetic) => {
+                decimal::parse(other).ok_or_else(|| format!("“{}” is not a number", link::shorten(other)))
+            }
+            function if self.skip("(") => call(function, &self.arguments()?),
+            check if self.skip("holds") => Ok(self.names.holds(check)?.into()),
+            check if self.skip("fails") => Ok((!self.names.holds(check)?).into()),
+            name => self.names.value(name),
+        }
+    }
+
+    /// Reads up to the closing bracket.
+    fn arguments(&mut self) -> Result<Vec<f64>, String> {
+        let mut all = vec![self.above(Precedence::Lowest)?];
+        while self.skip(",") {
+            all.push(self.above(Precedence::Lowest)?);
+        }
+        if self.skip(")") { Ok(all) } else { Err("a closing bracket is missing".into()) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    struct Sample;
+
+    impl Names for Sample {
+        fn value(&self, name: &str) -> Result<f64, String> {
+            Ok(if name == "moved-keys" { 7.0 } else { f64::NAN })
+        }
+        fn holds(&self, check: &str) -> Result<bool, String> {
+            Ok(check == "strong")
+        }
+    }
+
+    #[test]
+    fn signs_bind_as_at_school() {
+        for (text, value) in [
+            ("10-4-3", 3.0),
+            ("1 + 2 * 3 ^ 2", 19.0),
+            ("-2 ^ 2", -4.0),
+            ("(1 - moved-keys) mod 5", 4.0),
+            ("ceil(2.1 / 0.3)", 7.0),
+            ("if(strong holds and durable fails, max(1, 1e3), 0)", 1000.0),
+            ("1 = 1 or 1 = 2 and 1 = 3", 1.0),
+            ("unset != 1 or unset = 1 or unset", 0.0),
+        ] {
+            assert_eq!(evaluate(text, &Sample), Ok(value), "{text}");
+        }
+    }
+
+    #[test]
+    fn what_could_be_misread_is_refused() {
+        for text in ["", "1 +", "(1", "1 2", "1 < 2 < 3", "(1,000)", "5k", "ceil(1, 2)", "½", &"(".repeat(100_000)] {
+            assert!(evaluate(text, &Sample).is_err(), "{text}");
+        }
+    }
+}

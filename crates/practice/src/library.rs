@@ -1,0 +1,30 @@
+//! Our exercises. Like lessons, they are in no program: the page fetches one file with those of all topics.
+
+use crate::{Exercise, Origin, markdown};
+use explainer::lesson::{Mistake, library, slug_of};
+
+/// The exercises in a text that `bundle` has made, or in several such texts one after another.
+pub fn read(bundle: &str) -> Result<Vec<Exercise>, Mistake> {
+    let read_one = |(path, text): (&str, &str)| {
+        let (topic, file) = path.split_once('/').unwrap_or_default();
+        let exercise = match slug_of(file) {
+            Some(slug) => markdown::parse(text, Origin::Ours([topic, "/", slug].concat()), topic),
+            None => Err((1, "name the file like 01-smallest-read.md, the easiest first".into())),
+        };
+        exercise.map_err(|(line, why)| Mistake { file: format!("topics/{topic}/exercises/{file}"), line, why })
+    };
+    library::files_in(bundle).map(read_one).collect()
+}
+
+/// Joins the files in a topic's folder `exercises/`, which may be missing.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn bundle(topic: &str) -> std::io::Result<String> {
+    let folder = explainer::topic_folder(topic).join("exercises");
+    if folder.exists() { library::bundle_folder(folder, &[topic, "/"].concat()) } else { Ok(String::new()) }
+}
+
+/// A topic's exercises, the easiest first.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn of(topic: &str) -> std::io::Result<Vec<Exercise>> {
+    read(&bundle(topic)?).map_err(|mistake| std::io::Error::other(mistake.to_string()))
+}

@@ -1,0 +1,82 @@
+//! A run of an exercise, and its picture.
+
+use crate::exercise::{Exercise, Key};
+use crate::numbers::{Numbers, Style};
+use draw::scene::Scene;
+use explainer::lesson::draft::{DraftStep, Fault};
+use explainer::lesson::{Attempt, properties};
+use explainer::snapshots::Screen;
+use explainer::{Entry, Parts, Picture, Player, View, handout, revision};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Run {
+    /// It plays from the moment of its link until it rests.
+    pub attempt: Attempt,
+    pub picture: Picture,
+    parts: Vec<String>,
+    line: usize,
+}
+
+impl Run {
+    /// The run that decides the answer.
+    pub(crate) fn deciding(exercise: &Exercise, numbers: &Numbers, entry: &Entry) -> Result<Run, Fault> {
+        let lines = [(Key::Run, "run"), (Key::Until, "until"), (Key::Parts, "parts"), (Key::Picture, "picture")];
+        Run::of_lines(exercise, &lines, numbers, entry)
+    }
+
+    /// The still beside the question, if there is one.
+    pub(crate) fn before(exercise: &Exercise, numbers: &Numbers, entry: &Entry) -> Result<Option<Run>, Fault> {
+        let run = match exercise.get(Key::Before) {
+            Some(line) if line.code() == "none" => return Ok(None),
+            Some(_) => Key::Before,
+            None if exercise.require(Key::Run)?.text.contains("{tried") => return Ok(None),
+            None => Key::Run,
+        };
+        Run::of_lines(exercise, &[(run, "run"), (Key::PartsBefore, "parts")], numbers, entry).map(Some)
+    }
+
+    /// Each line means what the line with the given name does in a lesson's step. The first has the link.
+    fn of_lines(exercise: &Exercise, lines: &[(Key, &str)], numbers: &Numbers, entry: &Entry) -> Result<Run, Fault> {
+        let mut step = DraftStep { topic: exercise.topic.clone(), ..DraftStep::default() };
+        for (key, name) in lines {
+            if let Some(line) = exercise.get(*key) {
+                properties::set(&mut step, name, &numbers.fill(line, Style::Link)?).map_err(|why| line.fault(why))?;
+            }
+        }
+        let line = exercise.require(lines[0].0)?.line;
+        refuse(&link::parse(&["#/?", &step.state].concat()).1, line)?;
+        let mut attempt = Attempt::new(revision::opened(entry.meta, &step.link()).0, step.until);
+        // Of two values for one setting, the later counts.
+        for (key, value) in std::mem::take(&mut attempt.link.parts) {
+            attempt.set(&key, &value);
+        }
+        Ok(Run { attempt, picture: step.picture, parts: step.parts, line })
+    }
+
+    /// The run at its end. It is a mistake if the explainer refuses any part of it.
+    pub fn open(&self, entry: &Entry) -> Result<Box<dyn Player>, Fault> {
+        let (mut player, complaints) = (entry.open)(&self.attempt.link);
+        refuse(&complaints, self.line)?;
+        if let Some(part) = self.parts.iter().find(|key| player.parts().iter().all(|part| part.key != *key)) {
+            return Err((self.line, format!("this run’s picture has no part “{}”", link::shorten(part))));
+        }
+        player.seek(self.attempt.until.max(player.now()));
+        handout::refine(&mut *player);
+        Ok(player)
+    }
+
+    pub fn parts(&self, player: &dyn Player) -> Parts {
+        Parts::named(player.parts(), &Vec::from_iter(self.parts.iter().map(String::as_str)))
+    }
+
+    /// The picture of what `open` has returned.
+    pub fn scene(&self, player: &mut dyn Player, screen: Screen) -> Scene {
+        let view = View { follow: player.follow(), parts: self.parts(player), ..screen.view() };
+        let diagram = if self.picture == Picture::Diagram { player.diagram(&view) } else { None };
+        diagram.unwrap_or_else(|| player.scene(&view))
+    }
+}
+
+fn refuse(complaints: &[link::Complaint], line: usize) -> Result<(), Fault> {
+    complaints.first().map_or(Ok(()), |first| Err((line, format!("in the run, {}: {}", first.part, first.why))))
+}

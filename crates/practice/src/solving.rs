@@ -1,0 +1,208 @@
+//! Makes a variant: draws the numbers, and runs the model to find the answer.
+
+use crate::exercise::{Exercise, Key, Template};
+use crate::numbers::{Numbers, Style};
+use crate::variant::with_unit;
+use crate::{Answer, Asking, Candidate, Run, Variant, number};
+use explainer::Entry;
+use explainer::lesson::draft::Fault;
+use explainer::lesson::properties::key_and_rest;
+use sim::random::stream;
+
+/// Each value takes a run.
+const MOST_TRIED: usize = 24;
+
+/// Which of the candidates that meet the goal is right.
+#[derive(Clone, Copy)]
+enum Wanted {
+    Smallest,
+    Largest,
+    Only,
+}
+
+const SEARCHES: [(&str, Wanted); 3] =
+    [("smallest of ", Wanted::Smallest), ("largest of ", Wanted::Largest), ("one of ", Wanted::Only)];
+
+/// A candidate, with the names of its run.
+type Trial = (Candidate, Numbers);
+
+struct Solver<'a> {
+    exercise: &'a Exercise,
+    entry: &'a Entry,
+    numbers: Numbers,
+    label: String,
+    unit: String,
+}
+
+impl Exercise {
+    /// The same seed gives the same variant on every machine. `entry` is the explainer of the exercise's topic.
+    pub fn variant(&self, entry: &Entry, seed: u64) -> Result<Variant, Fault> {
+        let numbers = Numbers::draw(self, seed)?;
+        let field = prose(self.get(Key::Control).or(self.get(Key::Field)), &numbers)?;
+        let (label, unit) = field.split_once('_').unwrap_or((&field, ""));
+        let solver = Solver { exercise: self, entry, numbers, label: label.trim().into(), unit: unit.trim().into() };
+        let mut variant = solver.solve()?;
+        if variant.asking == Asking::Choice && !variant.is_pointed_at() {
+            let mut random = stream(seed, "options");
+            for last in 1..variant.candidates.len() {
+                variant.candidates.swap(last, random.below(last as u32 + 1) as usize);
+            }
+        }
+        Ok(variant)
+    }
+}
+
+fn prose(line: Option<&Template>, numbers: &Numbers) -> Result<String, Fault> {
+    line.map_or(Ok(String::new()), |line| numbers.fill(line, Style::Prose))
+}
+
+impl Solver<'_> {
+    fn solve(self) -> Result<Variant, Fault> {
+        let exercise = self.exercise;
+        let (asking, wanted, trials) = self.trials()?;
+        let (right, mut solved) = self.right_one(&trials, wanted)?.clone();
+        match right.answer {
+            Answer::Number(value) => solved.set("answer", &number::exact(value)),
+            Answer::Option(_) => solved.set("answer", &right.words),
+        }
+        Ok(Variant {
+            question: self.numbers.fill(&exercise.question, Style::Prose)?,
+            before: Run::before(exercise, &self.numbers, self.entry)?,
+            asking,
+            tolerance: self.tolerance(right.answer)?,
+            on_paper: exercise.all(Key::OnPaper).map(|line| self.worked_out(line)).collect::<Result<_, _>>()?,
+            mistakes: self.mistakes(&trials, &solved)?,
+            explanation: solved.fill(&exercise.explanation, Style::Prose)?,
+            candidates: trials.into_iter().map(|(candidate, _)| candidate).collect(),
+            right,
+            label: self.label,
+            unit: self.unit,
+        })
+    }
+
+    fn trials(&self) -> Result<(Asking, Wanted, Vec<Trial>), Fault> {
+        let exercise = self.exercise;
+        if !exercise.options.is_empty() {
+            self.refuse(
+                &[Key::Answer, Key::Field, Key::Control, Key::Within],
+                "numbered answers, which “Goal” decides",
+            )?;
+            return Ok((Asking::Choice, Wanted::Only, self.try_options()?));
+        }
+        let line = exercise.require(Key::Answer)?;
+        let search = SEARCHES.iter().find_map(|(words, wanted)| Some((*wanted, line.code().strip_prefix(words)?)));
+        let Some((wanted, values)) = search else {
+            self.refuse(&[Key::Goal, Key::Control], "this answer; it needs one such as “smallest of 1..9”")?;
+            return Ok((Asking::Number, Wanted::Only, vec![self.read_off(line)?]));
+        };
+        let asking = if exercise.get(Key::Control).is_some() { Asking::Slider } else { Asking::Number };
+        Ok((asking, wanted, self.try_values(&line.with_text(values))?))
+    }
+
+    /// A line that would have no effect is a mistake.
+    fn refuse(&self, keys: &[Key], what: &str) -> Result<(), Fault> {
+        let line = keys.iter().find_map(|key| self.exercise.get(*key));
+        line.map_or(Ok(()), |line| Err(line.fault(format!("this line does not go with {what}"))))
+    }
+
+    fn in_words(&self, value: f64) -> String {
+        [&self.label, " ", &with_unit(value, &self.unit)].concat().trim().into()
+    }
+
+    /// The answer that the one run's readouts give.
+    fn read_off(&self, formula: &Template) -> Result<Trial, Fault> {
+        let run = Run::deciding(self.exercise, &self.numbers, self.entry)?;
+        let ended = self.numbers.with_run(&*run.open(self.entry)?);
+        let (value, caption) = (ended.number(formula)?, prose(self.exercise.get(Key::Caption), &ended)?);
+        Ok((
+            Candidate { answer: Answer::Number(value), words: self.in_words(value), run, caption, meets_goal: true },
+            ended,
+        ))
+    }
+
+    fn try_values(&self, list: &Template) -> Result<Vec<Trial>, Fault> {
+        let texts = self.numbers.values(list)?;
+        let values: Vec<f64> =
+            texts.iter().map(|it| self.numbers.number(&list.with_text(it))).collect::<Result<_, _>>()?;
+        if values.len() > MOST_TRIED || !values.is_sorted() {
+            return Err(list.fault(format!("write at most {MOST_TRIED} values, the smallest first")));
+        }
+        let mut trials = Vec::new();
+        for value in values {
+            trials.push(self.trial(Answer::Number(value), self.in_words(value), &number::exact(value), &trials)?);
+        }
+        Ok(trials)
+    }
+
+    fn try_options(&self) -> Result<Vec<Trial>, Fault> {
+        let mut trials = Vec::new();
+        for (index, (line, _)) in self.exercise.options.iter().enumerate() {
+            let Some((words, tried)) = line.text.strip_suffix('`').and_then(|text| text.rsplit_once('`')) else {
+                return Err(line.fault("end this answer with what {tried} stands for, between ` signs"));
+            };
+            let words = self.numbers.fill(&line.with_text(words), Style::Prose)?;
+            let tried = self.numbers.fill(&line.with_text(tried), Style::Link)?;
+            trials.push(self.trial(Answer::Option(index), words, &tried, &trials)?);
+        }
+        Ok(trials)
+    }
+
+    fn trial(&self, answer: Answer, words: String, tried: &str, earlier: &[Trial]) -> Result<Trial, Fault> {
+        let mut numbers = self.numbers.clone();
+        numbers.set("tried", tried);
+        let run = Run::deciding(self.exercise, &numbers, self.entry)?;
+        let mut ended = match earlier.iter().find(|(candidate, _)| candidate.run == run) {
+            Some((_, ended)) => ended.clone(),
+            None => self.numbers.with_run(&*run.open(self.entry)?),
+        };
+        ended.set("tried", tried);
+        let meets_goal = ended.is_met(self.exercise.require(Key::Goal)?)?;
+        let caption = prose(self.exercise.get(Key::Caption), &ended)?;
+        Ok((Candidate { answer, words, run, caption, meets_goal }, ended))
+    }
+
+    fn right_one<'t>(&self, trials: &'t [Trial], wanted: Wanted) -> Result<&'t Trial, Fault> {
+        let good = Vec::from_iter(trials.iter().filter(|(candidate, _)| candidate.meets_goal));
+        match (wanted, &good[..]) {
+            (Wanted::Smallest, [right, ..]) | (Wanted::Largest, [.., right]) | (Wanted::Only, [right]) => Ok(right),
+            _ => Err(self
+                .exercise
+                .require(Key::Goal)?
+                .fault(format!("{} answers meet the goal, and one must", good.len()))),
+        }
+    }
+
+    fn tolerance(&self, right: Answer) -> Result<f64, Fault> {
+        let (Some(line), Answer::Number(right)) = (self.exercise.get(Key::Within), right) else { return Ok(0.0) };
+        let distance = match line.code().strip_suffix('%') {
+            Some(percent) => right * self.numbers.number(&line.with_text(percent))? / 100.0,
+            None => self.numbers.number(line)?,
+        };
+        Ok(distance.abs())
+    }
+
+    /// The answer that a formula gives without a run. For a choice, it gives the option's number.
+    fn worked_out(&self, formula: &Template) -> Result<Answer, Fault> {
+        let value = self.numbers.number(formula)?;
+        if self.exercise.options.is_empty() {
+            return Ok(Answer::Number(value));
+        }
+        let index = (0..self.exercise.options.len()).find(|index| (index + 1) as f64 == value);
+        index.map(Answer::Option).ok_or_else(|| formula.fault("this must give the number of one of the answers"))
+    }
+
+    fn mistakes(&self, trials: &[Trial], solved: &Numbers) -> Result<Vec<(Answer, String)>, Fault> {
+        let mut all = Vec::new();
+        for line in self.exercise.all(Key::Mistake) {
+            let (formula, words) =
+                key_and_rest(&line.text).ok_or(line.fault("begin with a formula between ` signs"))?;
+            all.push((self.worked_out(&line.with_text(formula))?, solved.fill(&line.with_text(words), Style::Prose)?));
+        }
+        for ((_, remark), (candidate, ended)) in self.exercise.options.iter().zip(trials) {
+            if remark.is_some() && !candidate.meets_goal {
+                all.push((candidate.answer, prose(remark.as_ref(), ended)?));
+            }
+        }
+        Ok(all)
+    }
+}
