@@ -88,7 +88,7 @@ impl Picture<'_> {
 
     pub(super) fn draw_beads(&self, sketch: &mut Sketch, ring: &Ring) {
         for (rank, turn) in (0..).zip(&ring.beads) {
-            let (at, colour) = (ring.at(*turn, 0.0), self.hue(self.owner_of(ring, rank)));
+            let (at, colour) = (ring.at(*turn, 0.0), self.key_hue(self.owner_of(ring, rank)));
             let is_lost = self.world.lost.binary_search(&rank).is_ok();
             let ink = match transfer_of(self.world, rank) {
                 _ if is_lost => pale(Token::Soft),

@@ -92,7 +92,7 @@ impl Picture<'_> {
             None if !self.world.lost.is_empty() || self.world.hot.is_some() => false,
             None => has_moved || transfers(self.world).is_empty(),
         };
-        if is_strong { self.hue(id).into() } else { pale(self.hue(id)) }
+        if is_strong && !self.hides_owners() { self.hue(id).into() } else { pale(self.key_hue(id)) }
     }
 
     /// The keys that are not on their way. A lost key is a cross.

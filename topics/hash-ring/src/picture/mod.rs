@@ -62,6 +62,7 @@ impl Drawing for World {
         Part { key: "average", label: "Average keys per server" },
         Part::for_steps("fullest"),
         Part::for_steps("new-points"),
+        Part::for_steps("hide-owners"),
     ];
     const FIRST_PARTS: &'static [&'static str] = &["counts", "mod-n", "spare"];
 
@@ -135,10 +136,22 @@ impl Picture<'_> {
             self.draw_walk(&mut sketch, ring);
         }
         self.draw_marked_keys(&mut sketch);
-        self.draw_note(&mut sketch);
+        if !self.hides_owners() {
+            self.draw_note(&mut sketch);
+        }
         self.draw_held_server(&mut sketch);
         let dots = self.moving_dots(&sketch);
         sketch.finish_over(backdrop, dots)
+    }
+
+    /// An exercise shows only where things stand on the ring, and leaves the rule to the reader.
+    fn hides_owners(&self) -> bool {
+        shows(self.view, "hide-owners")
+    }
+
+    /// The colour of a key that this server owns.
+    fn key_hue(&self, owner: u16) -> Token {
+        if self.hides_owners() { Token::Soft } else { self.hue(owner) }
     }
 
     fn is_busy(&self) -> bool {
@@ -148,7 +161,7 @@ impl Picture<'_> {
     /// The latest change, unless the picture is about a later lookup or about a drag.
     fn change(&self) -> Option<&Change> {
         let is_latest = |change: &&Change| self.world.lookup.as_ref().is_none_or(|lookup| lookup.at < change.at);
-        self.world.change.as_ref().filter(is_latest).filter(|_| self.stage.held.is_none())
+        self.world.change.as_ref().filter(is_latest).filter(|_| self.stage.held.is_none() && !self.hides_owners())
     }
 
     /// The server that keeps its full colour while the others fade.

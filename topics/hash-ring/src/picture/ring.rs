@@ -214,7 +214,7 @@ fn push_apart(things: &mut [(f32, f32)]) {
 impl Picture<'_> {
     pub(super) fn draw_ring(&self, sketch: &mut Sketch, ring: &Ring) {
         let arcs = ring.arcs(self.world);
-        if arcs.is_empty() {
+        if arcs.is_empty() || self.hides_owners() {
             return sketch.circle(ring.centre, ring.radius, Style::line(Token::Line, ring.band));
         }
         let lit = self.lit_server();

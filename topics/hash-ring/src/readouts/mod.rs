@@ -5,7 +5,7 @@ mod checks;
 use crate::amounts::{GB, Unit, rate_text, ratio_text, time_text};
 use crate::lookup::Found;
 use crate::settings::{KeyPlacement, Names};
-use crate::world::{Cause, Change, State, World};
+use crate::world::{Cause, Change, NONE, State, World};
 use crate::{picture, things};
 use draw::chart::{Bar, Chart, Plot};
 use explainer::words::{capitalised, number, percent_number};
@@ -61,6 +61,7 @@ impl Readouts for World {
             out.push(Readout::count("most", most as usize, &format!("{noun} on the fullest server{when}")));
             out.push(Readout::count("newest", newest as usize, &format!("{noun} on the newest server{when}")));
             out.push(Readout::count("running", self.live.len(), "servers are running"));
+            out.extend(self.server_readouts());
         }
         out
     }
@@ -122,6 +123,20 @@ impl World {
 
     fn moved_verb(&self) -> &'static str {
         if self.is_handing_over { "being moved" } else { "moved" }
+    }
+
+    /// For exercises: the owner of the key that was looked up, and both ends of the latest change's first transfer.
+    fn server_readouts(&self) -> [Readout; 3] {
+        let server = |key, id: Option<u16>| {
+            let id = id.filter(|id| *id != NONE);
+            Readout::word(key, id.map(|id| (f64::from(id) + 1.0, self.server_name(id).into())), "")
+        };
+        let transfer = self.change.as_ref().and_then(|change| change.transfers.first());
+        [
+            server("owner", self.lookup.as_ref().map(|lookup| lookup.owner)),
+            server("sender", transfer.map(|it| it.from)),
+            server("receiver", transfer.map(|it| it.to)),
+        ]
     }
 
     fn movement_readouts(&self, change: Option<&Change>) -> Vec<Readout> {

@@ -36,6 +36,7 @@ impl Drawing for World {
         Part::for_steps("hide-idle-reader"),
         Part::for_steps("note-down"),
         Part::for_steps("note-repair"),
+        Part::for_steps("hide-note"),
     ];
     const FIRST_PARTS: &'static [&'static str] = &["rule", "coordinators"];
 
@@ -55,7 +56,9 @@ impl Drawing for World {
         }
         rule::draw(&mut sketch, &shown, layout.rule);
         calendar::draw(&mut sketch, &shown, layout.calendar);
-        note::draw(&mut sketch, &shown, &layout);
+        if !shown.has_part("hide-note") {
+            note::draw(&mut sketch, &shown, &layout);
+        }
         sketch.finish()
     }
 
