@@ -151,6 +151,32 @@ fn a_control_or_a_task_that_cannot_work_is_named() {
 }
 
 #[test]
+fn a_step_that_ends_before_its_solution_works_is_told_a_later_end() {
+    const LESSON: &str = include_str!("samples/lesson-ends-early.md");
+    let faults = |text: &str| {
+        let step = parse(text, "").unwrap().steps.remove(0);
+        StepRun::new(&quorum::ENTRY, &step).faults(&step).concat()
+    };
+    let said = faults(LESSON);
+    assert!(said.contains("before the solution meets the task’s goal"), "{said}");
+    let (_, later) = said.split_once("set Until to ").expect(&said);
+    let followed = LESSON.replace("136ms", later).replace("`overlap`", "`overlap`, `strong`, `linearizable`");
+    assert_eq!(faults(&followed), "");
+    assert!(faults(&LESSON.replace("got = 2", "got = 7")).contains("does not meet the task’s goal “got = 7”"));
+}
+
+#[test]
+fn a_label_that_has_the_answer_is_not_shown_beside_the_question() {
+    use explainer::fact::{Evidence, evidence};
+    let entry = find("quorum").unwrap();
+    let step = &(entry.lessons)().iter().find(|it| it.slug == "repair").unwrap().steps[1];
+    let figure = evidence(&*explainer::handout::run(entry, step), step, &[]).unwrap();
+    assert_eq!(figure.clone().hidden(step, "3"), None);
+    let Some(Evidence::Readout(shown)) = figure.hidden(step, "2") else { panic!("a harmless label is left out") };
+    assert_eq!((&*shown.text, &*shown.label), ("?", "of 3 replicas have $9"));
+}
+
+#[test]
 fn deeper_lessons_come_after_the_main_way() {
     for topic in TOPICS {
         let (slug, Outline { main, deeper, .. }) = (topic.entry.meta.slug, Outline::of((topic.entry.lessons)()));

@@ -1,6 +1,6 @@
 //! A course: a Markdown list of lessons. `docs/courses.md` has the format.
 
-use super::LessonRef;
+use super::{LessonRef, speaker_notes};
 use explainer::lesson::draft::Fault;
 use explainer::prose::{Piece, bracketed};
 use explainer::words::count;
@@ -60,6 +60,12 @@ impl Course {
         self.items().map(|item| item.minutes).sum()
     }
 
+    /// The line under the title of a teacher's own course.
+    pub fn byline(&self) -> String {
+        let author = if self.author.is_empty() { "this course’s author" } else { &self.author };
+        format!("Put together by {author}, not by Moving Parts.")
+    }
+
     /// “10 lessons · 55 min”, with how many of them are finished.
     pub fn summary(&self, finished: usize) -> String {
         let (lessons, length) = (count(self.items().count(), "lesson"), duration(self.minutes()));
@@ -78,6 +84,11 @@ pub fn fragment_of_ours(name: &str) -> String {
 /// The fragment that holds somebody's own course.
 pub fn fragment_of_own(text: &str) -> String {
     fragment(TEXT_KEY, &link::packed::pack(text))
+}
+
+/// The fragment that revises the course which `fragment` opens.
+pub fn revision(fragment: &str) -> String {
+    fragment.replacen(SLUG, practice::address::REVISE, 1)
 }
 
 fn fragment(key: &str, value: &str) -> String {
@@ -119,15 +130,26 @@ pub fn is_course(text: &str) -> bool {
 }
 
 /// Puts lessons into the course that names their files, so that the course is one text. Each is `(name, Markdown)`.
+/// A course goes to students, so its lessons lose their speaker's notes.
 pub fn with_files(text: &str, lessons: &[(String, String)]) -> String {
     let filled = |line: &str| {
         let (_, target, _) = linked(list_item(line)?)?;
         let name = link::decode(target.rsplit('/').next()?);
-        let (_, lesson) = lessons.iter().find(|(file, _)| *file == name)?;
-        let address = LessonRef::Own(lesson.clone()).fragment(0);
+        let address = match lessons.iter().find(|(file, _)| *file == name) {
+            Some((_, text)) => LessonRef::Own(speaker_notes::removed_from(text).unwrap_or(text.clone())).fragment(0),
+            None => address_without_notes(target)?,
+        };
         Some(line.replacen(&format!("]({target})"), &format!("]({address})"), 1))
     };
     Vec::from_iter(lines(text).map(|line| filled(line).unwrap_or_else(|| line.into()))).join("\n")
+}
+
+/// `None` unless the address holds a lesson with speaker's notes.
+fn address_without_notes(address: &str) -> Option<String> {
+    let (site, fragment) = address.split_at(address.find("#/")?);
+    let with_notes = link::parse(fragment).0;
+    let for_students = speaker_notes::link_for_students(with_notes.clone());
+    (for_students.parts != with_notes.parts).then(|| [site, &link::write(&for_students)].concat())
 }
 
 /// `ours` are the lessons that a course may name without their minutes.

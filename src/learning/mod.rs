@@ -2,7 +2,11 @@
 
 pub mod course;
 pub mod files;
+pub mod memory;
 pub mod progress;
+pub mod revision;
+pub mod round;
+pub mod speaker_notes;
 pub mod writing;
 
 use explainer::lesson::{Lesson, own};

@@ -4,6 +4,7 @@
 pub mod address;
 pub mod controls;
 mod html;
+pub mod paper;
 pub mod prompts;
 pub mod top_bar;
 mod words;

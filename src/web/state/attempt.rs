@@ -82,6 +82,16 @@ impl PageState {
         self.when_ready(|page| page.play_step(page.step_end()));
     }
 
+    pub(super) fn has_unsolved_task(&self) -> bool {
+        self.told_step().is_some_and(|step| step.task.is_some()) && !self.lesson.is_solved.get_untracked()
+    }
+
+    /// Plays the step with the solution of its task.
+    pub fn show_solution(&self) {
+        self.lesson.is_solved.set(true);
+        self.restart_step(self.told_step().and_then(|step| step.solution(self.entry_of(step)?)));
+    }
+
     /// Whether the run meets the goal of the step's task. `None` unless it rests at its end. Subscribes the calling effect.
     pub fn meets_goal(&self) -> Option<bool> {
         let is_at_rest = self.layout.computed.get().is_none() && self.time().0 >= self.step_end().min(self.end());

@@ -50,6 +50,8 @@ pub struct LessonState {
     pub answer: State<Option<Answer>>,
     /// Whether the answer has been played once. The explanation then stays, also during a replay.
     is_explained: State<bool>,
+    /// Whether the step's task has been solved, or its solution shown.
+    pub is_solved: State<bool>,
     /// The reader's changes to the step's run.
     pub attempt: State<Option<Attempt>>,
     /// The step to which “Back to the lesson” returns.
@@ -69,6 +71,7 @@ impl LessonState {
             leaf: State::new(Leaf::Step),
             answer: State::new(None),
             is_explained: State::new(false),
+            is_solved: State::new(false),
             attempt: State::new(None),
             waiting: State::new(waiting),
             altered: State::new(altered),
@@ -377,6 +380,7 @@ impl PageState {
         self.lesson.answer.set(answer);
         self.lesson.is_explained.set(false);
         self.lesson.attempt.set(attempt);
+        self.lesson.is_solved.set(false);
         self.lesson.leaf.set(Leaf::Step);
         self.lesson.place.set(Some(place));
         self.lesson.topic.set(self.slug());

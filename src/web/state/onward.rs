@@ -1,4 +1,4 @@
-//! Where Next leads in a lesson.
+//! Where Next and Back lead in a lesson.
 
 use super::{Answer, Leaf, PageState, Place, way_back};
 use crate::web::dom::frame;
@@ -13,6 +13,15 @@ pub fn next_place(page: PageState, place: Place) -> Option<Place> {
     following.filter(|_| !frame::embedded()).map(Place::start_of)
 }
 
+/// The step before this one. A presentation also goes back to the last step of the previous lesson.
+fn previous_place(page: PageState, place: Place) -> Option<Place> {
+    page.step_beside(place, -1).or_else(|| {
+        let lesson = page.lessons().iter().rev().skip_while(|lesson| !place.is_in(lesson)).nth(1)?;
+        let step = *page.step_order(lesson).last()?;
+        page.layout.presenting.get().then_some(Place { lesson, step })
+    })
+}
+
 /// What the Next button does now.
 #[derive(Clone, Copy, PartialEq)]
 pub enum NextAction {
@@ -22,6 +31,8 @@ pub enum NextAction {
     Finish,
     /// In a presentation: play the step.
     Run,
+    /// In a presentation: show the solution of the unsolved task.
+    Solve,
     Go(Place),
     /// Go from the opening to the first step, or from the last step to the recap.
     Turn(Leaf),
@@ -40,6 +51,7 @@ pub fn next_action(page: PageState) -> Option<NextAction> {
         _ if presenting && page.open_question().is_some() => NextAction::Reveal,
         _ if runs && playing && (answered || presenting) => NextAction::Finish,
         _ if runs && presenting => NextAction::Run,
+        _ if presenting && leaf == Leaf::Step && page.has_unsolved_task() => NextAction::Solve,
         _ if is_before_recap(page) => NextAction::Turn(Leaf::Recap),
         _ if !presenting && way_back::from(place).is_some() => NextAction::Return,
         Some(place) => NextAction::Go(place),
@@ -59,6 +71,7 @@ pub fn go_on(page: PageState) {
             page.seek(end);
         }
         Some(NextAction::Run) => page.play_step(end),
+        Some(NextAction::Solve) => page.show_solution(),
         Some(NextAction::Turn(Leaf::Step)) => page.leave_opening(),
         Some(NextAction::Turn(leaf)) => {
             page.turn_to(leaf);
@@ -79,9 +92,9 @@ pub fn is_before_recap(page: PageState) -> bool {
 }
 
 pub fn can_go_back(page: PageState) -> bool {
-    let is_first = page.step_here().is_none_or(|(place, _)| page.step_beside(place, -1).is_none());
+    let is_first = page.step_here().is_none_or(|(place, _)| previous_place(page, place).is_none());
     match page.lesson.leaf.get_untracked() {
-        Leaf::Opening => false,
+        Leaf::Opening => !is_first,
         Leaf::Step => !is_first || page.has_leaf(Leaf::Opening),
         Leaf::Recap => true,
     }
@@ -90,10 +103,15 @@ pub fn can_go_back(page: PageState) -> bool {
 /// Handles the Back button, its key, and the clicker.
 pub fn go_back(page: PageState) {
     let Some((place, _)) = page.step_here().filter(|_| can_go_back(page)) else { return };
-    let before = if page.lesson.leaf.get_untracked() == Leaf::Recap { Leaf::Step } else { Leaf::Opening };
-    if !page.turn_to(before)
-        && let Some(earlier) = page.step_beside(place, -1)
-    {
+    let has_turned = match page.lesson.leaf.get_untracked() {
+        Leaf::Recap => page.turn_to(Leaf::Step),
+        Leaf::Step => page.turn_to(Leaf::Opening),
+        Leaf::Opening => false,
+    };
+    if !has_turned && let Some(earlier) = previous_place(page, place) {
         page.enter(earlier, false);
+        if !earlier.is_in(place.lesson) {
+            page.turn_to(Leaf::Recap);
+        }
     }
 }

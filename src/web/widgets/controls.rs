@@ -128,6 +128,6 @@ pub fn bind_task(root: &El, page: PageState, step: &'static Step, is_solved: Sta
     transport::bind_reset(root.find(".task-help .reset"), page, root.find(".task-help summary"));
     root.find(".solve").on("click", move |_| {
         is_solved.set(true);
-        page.restart_step(page.entry_of(step).and_then(|entry| step.solution(entry)));
+        page.show_solution();
     });
 }

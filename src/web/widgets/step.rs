@@ -116,7 +116,7 @@ fn words_of(page: PageState, place: Place, step: &'static Step) -> Vec<El> {
         _ if page.lesson.altered.get_untracked() => (step.title, altered(page, place), None),
         Leaf::Opening => (lesson.title, vec![words::text(page, lesson.opening, &[])], None),
         Leaf::Step => {
-            let is_solved = State::new(false);
+            let is_solved = page.lesson.is_solved;
             let question = step.ask.as_ref().map(|ask| question::question(page, ask));
             (step.title, step_text(page, step, is_solved), question.or_else(|| task(page, step, is_solved)))
         }
@@ -213,7 +213,7 @@ fn navigation(page: PageState, place: Place) -> El {
         browser::move_focus(".steps", ".lesson h1");
     })
     .class("back");
-    let back = if !can_go_back(page) { back.attr("disabled", "") } else { back };
+    let back = back.flag("disabled", move || !can_go_back(page));
     let dots = (0..order.len()).map(|i| if i <= position { el("i").class("on") } else { el("i") });
     let words = format!("Step {} of {}", position + 1, order.len());
     let dots = div("dots").attr("role", "img").label(&words).child(dots);

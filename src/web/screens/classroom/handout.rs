@@ -1,6 +1,7 @@
-//! A lesson for printing: each step with its picture, its text and its question. The answers are at the end.
+//! A lesson for printing: each step with its picture, its text and its question. The answers are at the end, or
+//! left out.
 
-use crate::markup::{self, Words};
+use crate::markup::{self, Words, paper};
 use crate::web::dom::browser;
 use crate::web::dom::site;
 use crate::web::dom::ui::built;
@@ -12,8 +13,8 @@ use draw::scene::Scene;
 use draw::svg;
 use draw::theme::Theme;
 use explainer::handout::{self, Plots, Room, Sheet};
-use explainer::lesson::{IN_PRACTICE, RECAP};
-use explainer::{Meta, Readout, Step};
+use explainer::lesson::{Control, IN_PRACTICE, Input, RECAP};
+use explainer::{Entry, Lesson, Meta, Readout, Step, prose};
 use gloo_timers::future::TimeoutFuture;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -41,7 +42,7 @@ pub fn page(page: PageState) -> Vec<El> {
     let mut recaps = Vec::new();
     for lesson in lessons {
         steps.push(el("h2").class("paper-lesson").text(if own.is_some() { "Steps" } else { lesson.title }));
-        steps.push(text(lesson.opening, &[]));
+        steps.push(printed(lesson, lesson.opening, &[]));
         for ((_, it), number) in lesson.reading_order().into_iter().zip(1..) {
             let Some(entry) = page.entry_of(it) else { continue };
             let sheet = &handout::sheet(entry, number, it, ROOM);
@@ -49,10 +50,10 @@ pub fn page(page: PageState) -> Vec<El> {
             // Charts are computed one after the other, once the page is complete.
             waiting_charts.extend((!it.charts.is_empty()).then(|| (charts.clone(), Plots::of(entry, it))));
             if it.prompt().is_empty() {
-                steps.push(step(it, sheet, Some(charts)));
+                steps.push(step(entry, lesson, it, sheet, Some(charts)));
                 continue;
             }
-            steps.push(step(it, sheet, None));
+            steps.push(step(entry, lesson, it, sheet, None));
             let place = match lessons.len() {
                 1 => format!("Step {}: ", sheet.number),
                 _ => format!("{}, step {}: ", lesson.title, sheet.number),
@@ -62,17 +63,23 @@ pub fn page(page: PageState) -> Vec<El> {
                 .text(sheet.question.as_ref().map_or(&sheet.solution, |it| &it.answer));
             // The step's text gives away the answer to its question, so it is printed in the answer section.
             let seen = sheet.result.as_ref().map(|scene| picture(scene, ""));
-            answers.push(block(el("li"), vec![answer, text(it.text, &sheet.readouts)], seen).child(charts));
+            answers.push(block(el("li"), vec![answer, printed(lesson, it.text, &sheet.readouts)], seen).child(charts));
         }
         // A recap gives answers away, too.
         for (title, words) in [(RECAP, lesson.recap), (IN_PRACTICE, lesson.in_practice)] {
-            recaps
-                .extend((!words.is_empty()).then(|| el("section").child(el("h3").text(title)).child(text(words, &[]))));
+            recaps.extend(
+                (!words.is_empty())
+                    .then(|| el("section").child(el("h3").text(title)).child(printed(lesson, words, &[]))),
+            );
         }
     }
     let left = RwSignal::new(waiting_charts.len());
     plot(waiting_charts, left);
+    let has_answers = RwSignal::new(true);
     let about = p("").class("soft").text(move || match left.get() {
+        0 if !has_answers.get() => {
+            "No answers, explanations of them, or recap. A later step may still build on an answer.".into()
+        }
         0 => "Every step with its picture and its question; the answers are at the end.".into(),
         _ => "The charts are still being computed…".into(),
     });
@@ -82,7 +89,8 @@ pub fn page(page: PageState) -> Vec<El> {
         }
     };
     let print = button("Print, or save as PDF", print).class("primary");
-    let tools = div("paper-tools").child(print.unavailable(move || left.get() > 0)).child(about);
+    let choice = (!answers.is_empty()).then(|| answers_checkbox(has_answers));
+    let tools = div("paper-tools").child(print.unavailable(move || left.get() > 0)).child(choice).child(about);
     let [source, title, claim] = match own {
         Some(lesson) => ["Made with Moving Parts".into(), lesson.title.into(), lesson.byline().unwrap_or_default()],
         None => [format!("Moving Parts · {}", meta.title), meta.question.into(), meta.claim.into()],
@@ -91,19 +99,25 @@ pub fn page(page: PageState) -> Vec<El> {
     let head = head.child(el("h1").text(&title)).child(p(&claim).class("claim"));
     let mut body = vec![panels::notes(page), tools, head];
     body.extend(steps);
-    if !answers.is_empty() {
+    let answers = (!answers.is_empty()).then(|| {
         let list = el("ol").class("bare").child(answers);
-        body.push(el("section").class("paper-answers").child(el("h2").text("Answers")).child(list));
-    }
-    body.extend(recaps);
+        el("section").class("paper-answers").child(el("h2").text("Answers")).child(list)
+    });
+    body.extend(answers.into_iter().chain(recaps).map(|part| part.flag("hidden", move || !has_answers.get())));
     body.push(sources(page, meta));
     vec![el("main").class("paper").child(body)]
 }
 
+fn answers_checkbox(has_answers: RwSignal<bool>) -> El {
+    let input = el("input").attr("type", "checkbox").attr("checked", "");
+    let input = input.on("change", move |_| has_answers.update(|is_on| *is_on = !*is_on));
+    el("label").class("tick").child(input).text("With answers")
+}
+
 /// Renders a lesson step: its picture, and its text or question. A question's charts go in the answer section instead.
-fn step(step: &Step, sheet: &Sheet, charts: Option<El>) -> El {
-    let mut words =
-        vec![el("h3").text(&format!("{}. {}", sheet.number, sheet.title)), text(step.lead, &sheet.readouts)];
+fn step(entry: &Entry, lesson: &Lesson, step: &Step, sheet: &Sheet, charts: Option<El>) -> El {
+    let text = |words| printed(lesson, words, &sheet.readouts);
+    let mut words = vec![el("h3").text(&format!("{}. {}", sheet.number, sheet.title)), text(step.lead)];
     if let Some(question) = &sheet.question {
         let options = question.options.iter().map(|option| el("li").text(*option));
         let space = match question.options.is_empty() {
@@ -112,12 +126,35 @@ fn step(step: &Step, sheet: &Sheet, charts: Option<El>) -> El {
         };
         words.push(div("predict").child(p(&question.words)).child(space));
     } else if let Some(task) = &step.task {
-        words.push(div("predict").child(text(&task.text, &sheet.readouts)).child(p("Your solution: ______________")));
+        words.push(
+            div("predict").child(text(&task.text)).child(means(entry, step)).child(p("Your solution: ______________")),
+        );
     } else {
-        words.push(text(step.text, &sheet.readouts));
+        words.push(text(step.text));
     }
     words.extend(sheet.fact.as_ref().map(|fact| p(fact).class("soft paper-facts")));
     block(el("section"), words, Some(picture(&sheet.scene, &sheet.describe))).child(charts)
+}
+
+/// What the reader may change to solve a task. On the screen, the controls show that.
+fn means(entry: &Entry, step: &Step) -> Option<El> {
+    let player = handout::opened(entry, step);
+    let in_words = |control: &Control| {
+        let label = prose::plain(&control.label, &[]);
+        let with_values =
+            |usual: &str, values: String| format!("{} ({values})", if label.is_empty() { usual } else { &label });
+        Some(match control.input(player.schema()).ok()? {
+            Input::Slider { index, knob } => with_values(knob.label, format!("now {}", knob.show(player.knob(index)))),
+            Input::Choice { knob, options, .. } | Input::Toggle { knob, options, .. } => {
+                with_values(knob.label, Vec::from_iter(options.into_iter().map(|(_, name)| name)).join(" / "))
+            }
+            Input::Stops(stops) => with_values("", format!("now {}", stops.label(stops.own))),
+            Input::Button { .. } | Input::Text { .. } => label,
+            Input::Handles => return None,
+        })
+    };
+    let all = Vec::from_iter(step.controls.iter().filter_map(in_words));
+    (!all.is_empty()).then(|| p(&format!("Your options: {}.", all.join("; "))).class("soft"))
 }
 
 /// Fills the element `place` with text and an optional picture, side by side.
@@ -190,7 +227,16 @@ pub fn picture(scene: &Scene, words: &str) -> El {
     picture.attr("width", &size(scene.width)).attr("height", &size(scene.height))
 }
 
-/// A lesson's text, for paper and for the teacher's window.
+/// A lesson's text for paper. A teacher's own words are printed as they are.
+fn printed(lesson: &Lesson, words: &str, readouts: &[Readout]) -> El {
+    if lesson.own.is_some() {
+        return text(words, readouts);
+    }
+    let blocks = paper::blocks_on_paper(words);
+    built(markup::div("prose").children(blocks.iter().map(|block| Words { readouts, run: None }.block(block))))
+}
+
+/// A lesson's text as it was written.
 pub fn text(text: &str, readouts: &[Readout]) -> El {
     built(markup::div("prose").child(Words { readouts, run: None }.blocks(text)))
 }

@@ -40,9 +40,9 @@ const COMMANDS: [(&[&str], Command, &str, &str, &str); 11] = [
         Command::Next,
         "next",
         "→ PageDown Space N",
-        "go on: reveal the answer, play the step, next step",
+        "go on: play the step, show the answer or solution, next step",
     ),
-    (&["ArrowLeft", "PageUp", "p", "P"], Command::Back, "back", "← PageUp P", "previous step"),
+    (&["ArrowLeft", "PageUp", "p", "P"], Command::Back, "back", "← PageUp P", "previous step or lesson"),
     (&["Home"], Command::First, "first", "Home", "first step"),
     (&["End"], Command::Last, "last", "End", "last step"),
     (&["b", "B", "."], Command::Blank, "blank", "B .", "darken the screen, or show it again"),
@@ -256,6 +256,7 @@ impl Presentation {
         crate::web::dom::ui::effect(move || {
             self.page.phase();
             self.page.lesson.leaf.get();
+            self.page.lesson.is_solved.get();
             self.page.clock.playing.get();
             self.blank.track();
             self.send_state();
@@ -356,6 +357,7 @@ fn next_action(page: PageState) -> &'static str {
         Some(NextAction::Reveal) => "Reveal",
         Some(NextAction::Finish) => "Skip to the end",
         Some(NextAction::Run) => "Play the step",
+        Some(NextAction::Solve) => "Show the solution",
         Some(NextAction::Turn(Leaf::Recap)) => "Show the recap",
         Some(NextAction::Go(_) | NextAction::Turn(_)) => "Next step",
         _ => "That was the last step",

@@ -4,10 +4,12 @@ mod checker;
 mod controls_form;
 mod desk;
 pub mod dropping;
+mod exam_files;
 mod files;
 mod question_form;
 mod step_form;
 
+use crate::learning::speaker_notes::{self, link_for_students};
 use crate::learning::title_of;
 use crate::learning::writing::Writing;
 use crate::web::dom::browser;
@@ -125,6 +127,7 @@ fn panel(page: PageState) -> Vec<El> {
         other_topics(),
         mistakes(checker),
         ways_out(desk, checker),
+        who_gets_notes(desk),
         where_kept(desk),
         markdown(desk),
         other_lessons(desk),
@@ -162,6 +165,14 @@ fn unsaved(desk: Desk) -> El {
         "The browser’s storage is full or switched off, so this draft ends with this tab. Download it.";
     let line = p("").class("warning").attr("role", "status");
     line.text(move || if let Keeping::ThisTab = desk.keeping() { NOT_KEPT } else { "" }.to_string())
+}
+
+fn who_gets_notes(desk: Desk) -> El {
+    let words =
+        "Play, Present and Download keep your speaker’s notes. For students, use Share or Print, which leave them out.";
+    p(words)
+        .class("soft")
+        .flag("hidden", move || desk.read(|writing| speaker_notes::removed_from(writing.text()).is_none()))
 }
 
 /// Says how safe the draft is, under the button that downloads it.
@@ -263,7 +274,9 @@ fn ways_out(desk: Desk, checker: Checker) -> El {
             browser::fullscreen(true);
             arrival::go_and(fragment, Some(Arrival::Present));
         }),
-        show("Print", |fragment| browser::open_in_new_tab("handout", fragment)),
+        show("Print", |fragment| {
+            browser::open_in_new_tab("handout", &link::write(&link_for_students(link::parse(fragment).0)))
+        }),
         show("Share or embed", |fragment| arrival::go_and(fragment, Some(Arrival::Share))),
         button("Download", || desk::read(|writing| save_markdown(title_of(writing.text()), writing.text()))),
     ];

@@ -6,10 +6,11 @@ use crate::web::dom::browser;
 use crate::web::dom::signal::State;
 use crate::web::dom::ui::{El, button, div, el, p, select, value_of};
 use crate::web::state::PageState;
-use explainer::lesson::StepRun;
 use explainer::lesson::draft::DraftStep;
 use explainer::lesson::glossary::{self, Term};
-use explainer::{Fact, Picture, Readout, prose};
+use explainer::lesson::{StepRun, authoring, properties};
+use explainer::{Fact, Parts, Picture, Readout, prose};
+use link::Link;
 use sim::{Micros, time};
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
@@ -84,7 +85,7 @@ pub fn form(page: PageState, checker: Checker, step: &DraftStep, index: usize, s
         question,
         with_run(Box::new(controls_form::form)),
         more,
-        moments(page, step),
+        moments(page, checker, step),
     ]
 }
 
@@ -208,17 +209,52 @@ fn shown_picture(run: &StepRun, step: &DraftStep) -> Option<El> {
     has_two.then(|| el("label").class("field").child(el("span").text("The step shows")).child(list))
 }
 
-/// When the step begins and ends, and ways to take that from the screen.
-fn moments(page: PageState, step: &DraftStep) -> El {
+/// The step with the end that the author has typed, and with the checks that fail by then.
+fn ending_at(typed_moment: &str, mut step: DraftStep, run: &StepRun) -> Result<DraftStep, String> {
+    properties::set(&mut step, "until", typed_moment.trim())?;
+    if step.until < step.begins() {
+        return Err(format!("the step begins at {}; write a later moment", time::with_unit(step.begins())));
+    }
+    if step.until > run.player.end() {
+        return Err(format!("the run ends at {}; write an earlier moment", time::with_unit(run.player.end())));
+    }
+    let (at_end, _) = run.player.open_beside(&Link { at: Some(step.until), ..step.link() });
+    step.breaks = authoring::step_of_run(&*at_end, Parts::default()).breaks;
+    Ok(step)
+}
+
+/// Moves the step's end, and keeps its run and its beginning.
+fn until_field(checker: Checker, step: &DraftStep) -> [El; 2] {
+    let refusal = State::new(String::new());
+    let shown = time::with_unit(step.until.max(step.begins()));
+    let (label, input) = field("input", "Until: when the step ends", &shown, move |_| _ = refusal.set(String::new()));
+    input.on("change", move |event| {
+        let selected = desk::read(|writing| writing.step().cloned()).zip(checker.selected_run());
+        let selected = selected.ok_or_else(|| "the step’s run is still being computed; try again".to_string());
+        match selected.and_then(|(step, run)| ending_at(&value_of(&event), step, &run)) {
+            Ok(changed) => desk::change(|writing| writing.edit_step(None, |step| *step = changed)),
+            Err(why) => _ = refusal.set(format!("Not changed: {why}.")),
+        }
+    });
+    [label, p("").class("warning").attr("role", "status").text(move || refusal.get())]
+}
+
+fn span_in_words(step: &DraftStep) -> String {
     let (begins, until) = (step.begins(), step.until);
     let at = |moment: Micros| time::with_unit(moment / sim::MS * sim::MS);
-    let plays = match until > begins {
+    match until > begins {
         true => format!("The step plays from {} to {}.", at(begins), at(until)),
         false => "The step is a still picture.".into(),
-    };
+    }
+}
+
+/// When the step begins and ends, and ways to change that.
+fn moments(page: PageState, checker: Checker, step: &DraftStep) -> El {
+    let plays = move || checker.desk().read(|writing| writing.step().map(span_in_words)).unwrap_or_default();
     let topic = step.topic.clone();
     let begin = button("Begin at this moment", move || {
         page.pause();
+        let until = desk::read(|writing| writing.step().map_or(0, |step| step.until));
         match page.now() {
             _ if topic != page.slug() => page.say("My lesson", "this step’s run is of another explainer"),
             now if now > until => page.say("My lesson", "the step ends before this moment; go back on the time line"),
@@ -231,5 +267,9 @@ fn moments(page: PageState, step: &DraftStep) -> El {
         }
     });
     let take = take.attr("title", "Replaces the step’s run by the one on the screen, up to this moment");
-    div("moments").child(p(&plays).class("soft")).child(div("row").child((!page.still()).then_some(begin)).child(take))
+    let until = (!page.still()).then(|| div("until").child(until_field(checker, step)));
+    div("moments")
+        .child(p("").class("soft").text(plays))
+        .child(until)
+        .child(div("row").child((!page.still()).then_some(begin)).child(take))
 }

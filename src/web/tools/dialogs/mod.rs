@@ -4,6 +4,7 @@ mod figure_file;
 pub mod share;
 
 use crate::export::destinations;
+use crate::learning::speaker_notes::{self, link_for_students};
 use crate::markup::address;
 use crate::web::dom::browser;
 use crate::web::dom::site;
@@ -73,7 +74,9 @@ fn title(page: PageState, dialog: Dialog) -> &'static str {
 
 fn lessons_list(page: PageState) -> Vec<El> {
     let question = page.with_untracked(0, |player| player.meta().question).unwrap_or_default();
-    let paper = button("Print a lesson", move || browser::open_in_new_tab("handout", &link::write(&page.link())));
+    let paper = button("Print a lesson", move || {
+        browser::open_in_new_tab("handout", &link::write(&link_for_students(page.link())))
+    });
     let explore = button("Explore on your own", move || {
         page.layout.dialog.set(None);
         page.leave_lesson();
@@ -90,7 +93,7 @@ fn lessons_list(page: PageState) -> Vec<El> {
 fn share(page: PageState) -> Vec<El> {
     page.pause();
     let address = match page.host {
-        Host::Window => browser::address(&link::write(&page.shared_link())),
+        Host::Window => browser::address(&link::write(&link_for_students(page.shared_link()))),
         Host::Article => site::public_address(&address::article(&written::shown())),
     };
     let own = page.lesson.place.get_untracked().map(|place| place.lesson).filter(|lesson| lesson.own.is_some());
@@ -143,11 +146,24 @@ fn share(page: PageState) -> Vec<El> {
         );
     }
     if let Some((title, own)) = own.and_then(|lesson| Some((lesson.title, lesson.own?))) {
-        body.push(div("row").child(button("Download the lesson’s file", move || save_markdown(title, own.text))));
+        body.extend(lesson_files(title, own.text));
     }
     body.push(share::panel(page));
     body.push(export::export_panel(page));
     body
+}
+
+/// The downloads of a teacher's own lesson. One with speaker's notes has a second file, for students.
+fn lesson_files(title: &'static str, text: &'static str) -> Vec<El> {
+    const WHO_GETS_NOTES: &str = "Your speaker’s notes are left out of this link, and of the codes and figures below. \
+        The address in your browser’s bar has them, so keep that one for yourself.";
+    let save_whole = move || save_markdown(title, text);
+    let Some(copy) = speaker_notes::removed_from(text) else {
+        return vec![div("row").child(button("Download the lesson’s file", save_whole))];
+    };
+    let save_copy = move || save_markdown(&format!("For students: {title}"), &copy);
+    let files = [button("Download for students", save_copy), button("Download with my notes", save_whole)];
+    vec![p(WHO_GETS_NOTES), div("row").child(files)]
 }
 
 fn key_list(page: PageState) -> Vec<El> {

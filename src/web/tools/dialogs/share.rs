@@ -2,6 +2,7 @@
 
 use super::figure_file;
 use crate::export::destinations::{DESTINATIONS, Form};
+use crate::learning::speaker_notes::link_for_students;
 use crate::web::dom::ui::{El, button, div, effect, el, p, select, value_of};
 use crate::web::dom::{browser, hosting};
 use crate::web::state::PageState;
@@ -33,7 +34,7 @@ const SIZES: [Size; 6] = [
 ];
 
 const FROM_A_FILE: &str = "This code has the whole lesson in it. To keep the lesson in a file on your site, write \
-    lesson-src=\"my-lesson.md\" in place of params.";
+    lesson-src=\"my-lesson.md\" in place of params. Anybody can read that file, so use one without speaker’s notes.";
 
 /// Puts a text into an element when it is there.
 fn say_later(place: &El, text: impl Future<Output = String> + 'static) {
@@ -62,7 +63,7 @@ pub fn panel(page: PageState) -> El {
     let most = place.map_or(0, |place| place.lesson.steps.len());
     let own = place.map(|place| place.lesson).filter(|lesson| lesson.own.is_some());
     let (first, last) = (RwSignal::new(1), RwSignal::new(most));
-    let link = page.shared_link();
+    let link = link_for_students(page.shared_link());
     let title = page.with_untracked(0, |player| player.meta().question).unwrap_or_default();
     let title = own.map_or(title, |lesson| lesson.title);
     let slug = own.and_then(|lesson| lesson.steps.first()).map_or(page.slug(), |step| step.topic);

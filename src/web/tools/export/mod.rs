@@ -1,12 +1,13 @@
 //! The export panel: saves the current frame, a film, a table of results, or a QR code of the link.
 
 mod film;
-mod hidden_canvas;
+pub mod hidden_canvas;
 mod moment;
 mod range;
 
 use crate::export::figures::{self, Runs};
 use crate::export::{self, LEAST, MOST, PictureOptions};
+use crate::learning::speaker_notes::link_for_students;
 use crate::web::dom::hosting;
 use crate::web::dom::ui::{El, button, div, el, key, p, select, value_of};
 use crate::web::dom::{browser, frame};
@@ -306,7 +307,7 @@ fn paper(panel: &ExportPanel) -> Option<draw::sheet::Sheet> {
     let caption = match choice.caption {
         true => {
             let question = page.with_untracked(0, |player| player.meta().question).unwrap_or_default().to_string();
-            let link = browser::address(&link::write(&page.link()));
+            let link = browser::address(&link::write(&link_for_students(page.link())));
             let moment = time::label(page.now(), page.pace());
             vec![question, if page.still() { link } else { format!("{moment} · {link}") }]
         }
@@ -390,7 +391,7 @@ fn save_table(panel: &ExportPanel, more: &str, table: &Table) {
 // The following function builds the tab that shows the link as a QR code.
 
 fn code(panel: &ExportPanel) -> Vec<El> {
-    let address = browser::address(&link::write(&panel.page.link()));
+    let address = browser::address(&link::write(&link_for_students(panel.page.link())));
     vec![qr::code(&address).unwrap_or_else(p)]
 }
 

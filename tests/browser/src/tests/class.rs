@@ -8,6 +8,7 @@ use crate::page::{Page, equal};
 
 crate::tests::tests![
     a_slide_clicker_drives_the_presentation,
+    the_clicker_shows_a_solution_and_returns_to_the_lesson_before,
     notes_in_a_second_window,
     steps_have_their_charts,
     a_handout_has_all_steps_and_answers
@@ -51,6 +52,21 @@ fn a_slide_clicker_drives_the_presentation(page: &mut Page) -> Result<()> {
     page.key("Escape")?;
     page.wait_gone(".present-bar")?;
     equal("the header is back", page.eval("document.querySelector('header').offsetHeight > 0")?, json!(true))?;
+    page.assert_clean()
+}
+
+fn the_clicker_shows_a_solution_and_returns_to_the_lesson_before(page: &mut Page) -> Result<()> {
+    page.goto(&format!("{}?present#/capacity?lesson=bill.3", page.url()))?;
+    page.wait_for(".present-bar")?;
+    page.wait_for(".step-task")?;
+    page.key("PageDown")?;
+    page.wait_text(".task-state", "Done")?;
+    // From the first step, the way back leads through the opening.
+    for key in ["Home", "PageUp", "PageUp"] {
+        page.key(key)?;
+    }
+    page.wait_until("location.hash.includes('lesson=binds.')")?;
+    page.wait_text(".steps .next", "Next lesson")?;
     page.assert_clean()
 }
 

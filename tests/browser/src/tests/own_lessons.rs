@@ -15,6 +15,7 @@ crate::tests::tests![
     a_draft_survives_a_reload_another_tab_and_a_full_storage,
     a_mistake_names_its_line_and_loses_nothing,
     one_of_ours_is_taken_as_a_start,
+    a_step_gets_a_later_end_and_students_get_no_notes,
     the_authors_words_stay_text,
     the_single_file_presents_a_dropped_lesson,
     the_handout_has_every_explainers_picture,
@@ -175,6 +176,25 @@ fn one_of_ours_is_taken_as_a_start(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
+fn a_step_gets_a_later_end_and_students_get_no_notes(page: &mut Page) -> Result<()> {
+    page.open("#/quorum?t=0")?;
+    drop_files(page, &[("mine.md", include_str!("../../../samples/lesson-ends-early.md"))])?;
+    page.wait_text(".to-do", "set Until to")?;
+    page.clear(".until input")?;
+    page.type_into(".until input", "200ms")?;
+    page.key("Tab")?;
+    wait_markdown(page, "`strong`")?;
+    page.press(".writing", "Share or embed")?;
+    page.wait_text("dialog", "notes are left out")?;
+    for (place, has_notes) in [("location.href", true), ("document.querySelector('dialog .copy input').value", false)] {
+        let fragment = page.eval(&format!("new URL({place}).hash"))?;
+        let in_link = own::take_text(&mut link::parse(fragment.as_str().context("a link")?).0).context("a lesson")?;
+        let text = link::packed::unpack(&in_link).map_err(anyhow::Error::msg)?;
+        equal(place, text.contains("Let the room vote"), has_notes)?;
+    }
+    page.assert_clean()
+}
+
 fn the_authors_words_stay_text(page: &mut Page) -> Result<()> {
     let text = LESSON.replace("See [", "![a](https://example.org/a.png) [b](javascript:alert(1)) <img src=x> See [");
     page.open(&link::write(&own::link(&text, 0)))?;
@@ -216,6 +236,8 @@ fn the_handout_has_every_explainers_picture(page: &mut Page) -> Result<()> {
     let pictures =
         page.eval("new Set([...document.querySelectorAll('section.paper-step img')].map(it => it.alt)).size")?;
     equal("different pictures", pictures, json!(3))?;
+    page.click(".paper-tools .tick")?;
+    page.wait_until("!/is right|of the keys move,/.test(document.querySelector('.paper').innerText)")?;
     page.goto(&format!("{}?speaker{}", page.url(), fragment(0)))?;
     page.wait_text(".notes-page aside", "Three replicas")?;
     page.assert_clean()

@@ -1,0 +1,77 @@
+//! The students' copy of a teacher's own lesson, which has no speaker's notes.
+
+use explainer::lesson::lines::{Line, Lines, lines_of, mark_code};
+use explainer::lesson::{is_wrapped, own, properties};
+use link::{Link, packed};
+use std::ops::Range;
+
+/// The lesson's Markdown without its notes, or `None` if it has none. All other lines stay as they were written, so this
+/// also works for a lesson with a mistake, and the copy is never too long.
+pub fn removed_from(text: &str) -> Option<String> {
+    let mut lines = lines_of(text);
+    // The page that opens the lesson names a fence that is never closed.
+    let _ = mark_code(&mut lines);
+    let notes = line_numbers_of_notes(Lines(&lines));
+    let kept = lines.iter().filter(|line| !notes.iter().any(|note| note.contains(&line.number)));
+    (!notes.is_empty()).then(|| Vec::from_iter(kept.map(|line| line.whole)).join("\n"))
+}
+
+/// The same link, with the students' copy of the lesson that it holds.
+pub fn link_for_students(mut link: Link) -> Link {
+    for (_, in_link) in link.parts.iter_mut().filter(|(key, _)| key == own::KEY) {
+        if let Some(copy) = packed::unpack(in_link).ok().and_then(|text| removed_from(&text)) {
+            *in_link = packed::pack(&copy);
+        }
+    }
+    link
+}
+
+/// Notes stand in the list under a step's title.
+fn line_numbers_of_notes(mut rest: Lines) -> Vec<Range<usize>> {
+    let mut notes = Vec::new();
+    while let Some(line) = rest.any() {
+        if line.is_code || !line.text.starts_with("##") {
+            continue;
+        }
+        while let Some((first, item)) = rest.take(Line::item) {
+            let name = item.split(':').next().unwrap_or_default().trim().to_ascii_lowercase();
+            rest.continued("", |next| properties::may_wrap(&name) && is_wrapped(next));
+            if name == "notes" {
+                notes.push(first.number..rest.0.first().map_or(usize::MAX, |next| next.number));
+            }
+        }
+    }
+    notes
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::learning::{LessonRef, course};
+
+    const LESSON: &str = include_str!("../../tests/samples/lesson-format-2.md");
+    const NOTE: &str = "- Notes: Ask who has seen a 429.\n";
+
+    #[test]
+    fn notes_go_however_they_are_written_and_all_else_stays() {
+        let copy = LESSON.replace(NOTE, "");
+        for note in [NOTE, "* NOTES : Ask.\n", "- Notes: Ask,\n  wait,\nand go on.\n"] {
+            for line_end in ["\n", "\r\n", "\r"] {
+                let text = LESSON.replace(NOTE, note).replace('\n', line_end);
+                assert!(explainer::lesson::parse(&text, "").unwrap().steps[0].staging.notes.starts_with("Ask"));
+                assert_eq!(removed_from(&text).as_ref(), Some(&copy), "{note}");
+            }
+        }
+        assert_eq!(removed_from(&copy.replace("## not a step", "## not a step\n- Notes: code")), None);
+    }
+
+    #[test]
+    fn a_course_has_no_notes_from_a_file_or_a_link() {
+        let [plain, packed] = [LESSON, &packed::pack(LESSON)].map(|text| link::write(&own::link(text, 0)));
+        for target in ["mine.md", &plain, &format!("https://example.org/{packed}")] {
+            let text = format!("# A course\n- [Mine]({target}) 5 min");
+            let course = course::read(&course::with_files(&text, &[("mine.md".into(), LESSON.into())]), &[]).unwrap();
+            assert_eq!(course.sections[0].items[0].lesson, LessonRef::Own(LESSON.replace(NOTE, "")));
+        }
+    }
+}
