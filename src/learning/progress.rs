@@ -1,13 +1,14 @@
-//! Which lessons a reader has finished, and which predictions they have missed. It is stored and saved as the same
-//! text: a first line with the version, then one record on each line, with tabs between its fields.
+//! Which lessons a reader has finished, which predictions they have missed, and what they have practised. It is stored
+//! and saved as the same text: a first line with the version, then one record on each line, with tabs between its fields.
 
 use super::LessonRef;
 use super::course::{Course, Item};
+use super::memory::Memory;
 use explainer::lesson::draft::Fault;
 use link::{decode, encode};
 
 const HEAD: &str = "Moving Parts progress, format ";
-const FORMAT: u32 = 1;
+const FORMAT: u32 = 2;
 pub const MOST_BYTES: usize = 4_000_000;
 /// A missed prediction is asked again after this many days.
 pub const DAYS_UNTIL_ASKED_AGAIN: u32 = 3;
@@ -22,6 +23,8 @@ pub struct Progress {
     pub lessons: Vec<Visit>,
     /// The title and the fragment of the course from which the reader last opened a lesson.
     pub course: Option<(String, String)>,
+    /// In the order of the exercises' ids.
+    exercises: Vec<(String, Memory)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -31,6 +34,8 @@ pub struct Visit {
     /// The step at which the reader has left, counted from 0.
     pub step: usize,
     pub is_finished: bool,
+    /// A bit for each step that the reader has reached step by step.
+    reached: u64,
     pub at: Minutes,
     pub missed: Vec<Missed>,
 }
@@ -44,7 +49,30 @@ pub struct Missed {
 
 impl Progress {
     pub fn is_empty(&self) -> bool {
-        self.lessons.is_empty() && self.course.is_none()
+        self.lessons.is_empty() && self.course.is_none() && self.exercises.is_empty()
+    }
+
+    pub fn memory(&self, exercise_id: &str) -> Option<&Memory> {
+        self.place_of(exercise_id).ok().map(|index| &self.exercises[index].1)
+    }
+
+    pub fn memories(&self) -> impl Iterator<Item = &Memory> {
+        self.exercises.iter().map(|(_, memory)| memory)
+    }
+
+    pub fn practised(&mut self, exercise_id: &str, is_right: bool, now: Minutes) {
+        self.remember(exercise_id, Memory::after(self.memory(exercise_id), is_right, now));
+    }
+
+    fn remember(&mut self, exercise_id: &str, memory: Memory) {
+        match self.place_of(exercise_id) {
+            Ok(index) => self.exercises[index].1 = memory,
+            Err(index) => self.exercises.insert(index, (exercise_id.into(), memory)),
+        }
+    }
+
+    fn place_of(&self, exercise_id: &str) -> Result<usize, usize> {
+        self.exercises.binary_search_by(|(id, _)| id.as_str().cmp(exercise_id))
     }
 
     pub fn of(&self, lesson: &LessonRef) -> Option<&Visit> {
@@ -83,13 +111,20 @@ impl Progress {
     pub fn visit(&mut self, lesson: LessonRef, title: &str, step: usize, now: Minutes) -> &mut Visit {
         let known = self.lessons.iter().position(|visit| visit.lesson.is_same(&lesson));
         let earlier = known.map(|index| self.lessons.remove(index));
-        let (is_finished, missed) = earlier.map_or((false, Vec::new()), |it| (it.is_finished, it.missed));
-        self.lessons.push_mut(Visit { lesson, title: title.into(), step, is_finished, at: now, missed })
+        let (is_finished, reached, missed) =
+            earlier.map(|it| (it.is_finished, it.reached, it.missed)).unwrap_or_default();
+        self.lessons.push_mut(Visit { lesson, title: title.into(), step, is_finished, reached, at: now, missed })
     }
 
-    /// Adds what another browser knows. Nothing that is finished or missed in either is lost.
+    /// Adds what another browser knows. Nothing that is finished or missed in either is lost. Of an exercise, the
+    /// later answer counts.
     pub fn merge(&mut self, other: Progress) {
         self.course = self.course.take().or(other.course);
+        for (id, memory) in other.exercises {
+            if self.memory(&id).is_none_or(|known| known.answered_at < memory.answered_at) {
+                self.remember(&id, memory);
+            }
+        }
         for mut visit in other.lessons {
             if let Some(index) = self.lessons.iter().position(|known| known.lesson.is_same(&visit.lesson)) {
                 let mut older = self.lessons.remove(index);
@@ -97,6 +132,7 @@ impl Progress {
                     std::mem::swap(&mut older, &mut visit);
                 }
                 visit.is_finished |= older.is_finished;
+                visit.reached |= older.reached;
                 older.missed.retain(|missed| visit.missed.iter().all(|known| known.step != missed.step));
                 visit.missed.append(&mut older.missed);
             }
@@ -108,12 +144,18 @@ impl Progress {
     pub fn write(&self) -> String {
         let mut lines = vec![format!("{HEAD}{FORMAT}")];
         lines.extend(self.course.iter().map(|(title, fragment)| format!("course\t{}\t{fragment}", encode(title))));
-        for Visit { lesson, title, step, is_finished, at, missed } in &self.lessons {
+        for Visit { lesson, title, step, is_finished, reached, at, missed } in &self.lessons {
             let state = if *is_finished { "finished" } else { "begun" };
             lines.push(format!("lesson\t{state}\t{at}\t{}\t{}", encode(title), lesson.fragment(*step)));
+            if *reached != 0 {
+                lines.push(format!("reached\t{reached}"));
+            }
             for Missed { step, question, due } in missed {
                 lines.push(format!("missed\t{}\t{due}\t{}", step + 1, encode(question)));
             }
+        }
+        for (id, memory) in &self.exercises {
+            lines.push(format!("exercise\t{}\t{}", encode(id), memory.write()));
         }
         lines.join("\n") + "\n"
     }
@@ -158,6 +200,8 @@ impl Progress {
                     due: due.parse().ok()?,
                 });
             }
+            ["reached", steps] => self.lessons.last_mut()?.reached = steps.parse().ok()?,
+            ["exercise", id, ref memory @ ..] => self.remember(&decode(id), Memory::read(memory)?),
             _ => return None,
         }
         Some(())
@@ -165,6 +209,21 @@ impl Progress {
 }
 
 impl Visit {
+    /// Notes that the reader has come to the current step. The lesson is finished once they have been at all of `steps`.
+    pub fn reach(&mut self, steps: impl IntoIterator<Item = usize>) {
+        self.reached |= bit(self.step);
+        self.is_finished |= steps.into_iter().all(|step| self.has_reached(step));
+    }
+
+    fn has_reached(&self, step: usize) -> bool {
+        self.reached & bit(step) != 0
+    }
+
+    /// Sets the tick, or takes it back. Then the steps count anew.
+    pub fn set_finished(&mut self, is_finished: bool) {
+        (self.is_finished, self.reached) = (is_finished, 0);
+    }
+
     /// A wrong answer is asked again after some days. A right one settles that only when those days have passed, since
     /// the reader has just seen the answer.
     pub fn answered(&mut self, question: &str, is_right: bool, now: Minutes) {
@@ -177,6 +236,54 @@ impl Visit {
     }
 }
 
+fn bit(step: usize) -> u64 {
+    const { assert!(explainer::lesson::own::MOST_STEPS <= u64::BITS as usize) };
+    1u64.unbounded_shl(step as u32)
+}
+
 pub fn is_progress(text: &str) -> bool {
     text.trim_start_matches('\u{feff}').trim_start().starts_with(HEAD)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const STORED: &str = include_str!("../../tests/samples/progress-format-2.txt");
+    const EXERCISE: &str = "quorum/smallest-read";
+    const ANSWERED_AT: Minutes = 29_970_030;
+
+    #[test]
+    fn format_2_opens_whole_and_damage_is_named() {
+        let (progress, damage) = Progress::read(STORED);
+        assert_eq!((progress.write(), damage), (STORED.into(), None));
+        assert_eq!(progress.memory(EXERCISE).unwrap().due(), ANSWERED_AT + 2 * DAY);
+        for stability in ["0", "2.3", "18446744073709551615"] {
+            let (rest, damage) = Progress::read(&STORED.replace("2306500", stability));
+            assert_eq!((rest.memory(EXERCISE), rest.lessons.len(), damage.unwrap().0), (None, 3, 8));
+        }
+    }
+
+    #[test]
+    fn the_later_answer_counts_in_a_merge() {
+        for (at, was_right) in [(ANSWERED_AT - 1, true), (ANSWERED_AT + 1, false)] {
+            let mut here = Progress::default();
+            here.practised(EXERCISE, false, at);
+            here.practised("cache/other", true, at);
+            here.merge(Progress::read(STORED).0);
+            assert_eq!((here.memory(EXERCISE).unwrap().was_right, here.memories().count()), (was_right, 2));
+        }
+    }
+
+    #[test]
+    fn a_lesson_is_finished_when_every_step_was_reached() {
+        let lesson = LessonRef::Ours { topic: "raft".into(), slug: "elect".into() };
+        let mut progress = Progress::default();
+        let reach = |step| {
+            progress.visit(lesson.clone(), "Elect", step, 0).reach(0..3);
+            progress = Progress::read(&progress.write()).0;
+            progress.has_finished(&lesson)
+        };
+        assert_eq!([2, 0, 2, 1, 0].map(reach), [false, false, false, true, true]);
+    }
 }

@@ -14,7 +14,9 @@ use link::frame::Kind;
 use std::cell::{Cell, RefCell};
 
 /// A later format gets another key, so that an older page cannot damage it.
-const KEY: &str = "moving-parts.progress.1";
+const KEY: &str = "moving-parts.progress.2";
+/// Read until there is something under `KEY`.
+const KEY_OF_FORMAT_1: &str = "moving-parts.progress.1";
 /// A guess of an order of magnitude counts as missed if it is off by more than this factor.
 const FAR_OFF: f64 = 3.0;
 
@@ -28,7 +30,8 @@ pub fn now() -> Minutes {
 }
 
 pub fn read_progress() -> Progress {
-    let stored = || Store::Lasting.get(KEY).map(|text| Progress::read(&text).0);
+    let text = || Store::Lasting.get(KEY).or_else(|| Store::Lasting.get(KEY_OF_FORMAT_1));
+    let stored = || text().map(|text| Progress::read(&text).0);
     UNSTORED.with_borrow(Clone::clone).or_else(stored).unwrap_or_default()
 }
 
@@ -46,6 +49,7 @@ pub fn change_progress(change: impl FnOnce(&mut Progress)) {
 
 pub fn erase_progress() {
     Store::Lasting.remove(KEY);
+    Store::Lasting.remove(KEY_OF_FORMAT_1);
     UNSTORED.set(None);
 }
 
@@ -61,9 +65,9 @@ pub fn record_progress(page: PageState) {
         }
         if place.is_last() {
             storage::ask_to_persist(|| {});
-            note_finished(place.lesson, true);
         }
         note_step(place);
+        change_progress(|progress| visit(progress, place).reach(0..place.lesson.steps.len()));
         if phase == Phase::Explained {
             untrack(|| note_answer(page));
         }
@@ -81,7 +85,7 @@ pub fn note_step(place: Place) {
 pub fn note_finished(lesson: &'static Lesson, is_finished: bool) {
     change_progress(|progress| {
         let step = progress.of(&LessonRef::of(lesson)).map_or(0, |visit| visit.step);
-        visit(progress, Place { lesson, step }).is_finished = is_finished;
+        visit(progress, Place { lesson, step }).set_finished(is_finished);
     });
 }
 

@@ -39,7 +39,7 @@ fn a_course_leads_from_lesson_to_lesson(page: &mut Page) -> Result<()> {
     page.click(".signpost .go-on")?;
     page.wait_text("h1", "Caching")?;
     page.scroll_to("[data-alive] .part:has(.to-course) .passage:nth-of-type(2)")?;
-    page.wait_until("/cache.*\\.2$/m.test(localStorage['moving-parts.progress.1'])")?;
+    page.wait_until("/cache.*\\.2$/m.test(localStorage['moving-parts.progress.2'])")?;
     page.open("")?;
     page.wait_text(".returning", "Continue: The short way and the long way, step 2")?;
     equal("finished stops", page.count(".first-path .finished")?, 3)?;
@@ -73,6 +73,13 @@ fn a_missed_prediction_is_asked_again_after_some_days(page: &mut Page) -> Result
 fn progress_is_saved_erased_and_opened(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?lesson=join-leave.5")?;
     page.wait_step(5)?;
+    page.follow("#/courses")?;
+    page.wait_text("main", "You have finished 0 lessons.")?;
+    page.open("#/courses")?;
+    for step in 1..=4 {
+        page.follow(&format!("#/hash-ring?lesson=join-leave.{step}"))?;
+        page.wait_step(step)?;
+    }
     page.follow("#/courses")?;
     page.wait_text("main", "You have finished 1 lesson.")?;
     let watch = "const was = URL.createObjectURL;
