@@ -3,11 +3,12 @@
 
 use explainer::lesson::{self, StepRun, authoring, own};
 use moving_parts::explainers::{REGISTRY, find};
-use moving_parts::front::courses;
+use moving_parts::front::{courses, recaps};
 use moving_parts::learning::files::{self, Opened};
 use moving_parts::learning::progress::{DAY, Progress};
+use moving_parts::learning::revision::{Library, standing};
 use moving_parts::learning::writing::{self, Writing};
-use moving_parts::learning::{LessonRef, course};
+use moving_parts::learning::{LessonRef, course, round};
 use proptest::prelude::*;
 
 const LESSON: &str = include_str!("samples/lesson-format-1.md");
@@ -138,6 +139,25 @@ fn our_courses_take_the_time_that_their_titles_say() {
 }
 
 #[test]
+fn a_day_of_the_week_takes_at_most_an_hour_with_its_practice() {
+    let (file, recaps) = (courses::write().unwrap(), recaps::write());
+    let (all, topics) = (courses::read(&file).unwrap(), recaps::read(&recaps).unwrap());
+    let exercises = Vec::from_iter(slugs().into_iter().flat_map(|slug| practice::library::of(slug).unwrap()));
+    let library = Library { topics: &topics, exercises: &exercises };
+    let days = &all.ours.iter().find(|ours| ours.name == "week").unwrap().course.sections;
+    assert_eq!(days.len(), 7);
+    for (index, day) in days.iter().enumerate() {
+        // The longest round that can be due, and all new questions.
+        let mut asked = library.of_sections(&days[..index]).exercises();
+        asked.sort_by_key(|exercise| std::cmp::Reverse(exercise.seconds));
+        asked.truncate(round::QUESTIONS);
+        asked.extend(library.of_sections(&days[index..=index]).exercises());
+        let minutes = day.items.iter().map(|item| item.minutes).sum::<u32>() + standing::minutes(&asked);
+        assert!(!asked.is_empty() && minutes <= 60, "{}: {minutes} min", day.title);
+    }
+}
+
+#[test]
 fn a_stored_course_opens_with_the_files_of_its_lessons() {
     let file = courses::write().unwrap();
     let listed = courses::read(&file).unwrap().lessons;
@@ -170,14 +190,14 @@ fn a_stored_course_opens_with_the_files_of_its_lessons() {
 #[test]
 fn stored_progress_opens_whole() {
     let (progress, damage) = Progress::read(PROGRESS);
-    assert_eq!((progress.write(), damage), (PROGRESS.into(), None));
+    assert_eq!((progress.write(), damage), (PROGRESS.replace("format 1", "format 2"), None));
     assert!(progress.has_finished(&ours("hash-ring", "join-leave")));
     assert_eq!(
         progress.unfinished().map(|visit| visit.lesson.fragment(visit.step)).unwrap(),
         "#/raft?v=1&lesson=elect.3"
     );
     assert_eq!(progress.missed().map(|(_, missed)| missed.step).collect::<Vec<_>>(), [1]);
-    assert!(Progress::read(&PROGRESS.replace("format 1", "format 2")).1.unwrap().1.contains("newer version"));
+    assert!(Progress::read(&PROGRESS.replace("format 1", "format 3")).1.unwrap().1.contains("newer version"));
     let (rest, damage) = Progress::read(&PROGRESS.replace("#/courses", "javascript:x"));
     assert_eq!((rest.course, rest.lessons.len(), damage.unwrap().0), (None, 3, 2));
 }
@@ -217,8 +237,8 @@ fn files_are_read_however_they_were_saved() {
 
 proptest! {
     #[test]
-    fn no_damaged_file_panics(which in 0..3usize, at in 0..900usize, length in 0..30usize, new in "[-#>`*:.0-9a-zé \n\t()\\[\\]%]{0,8}") {
-        let text = [LESSON, COURSE, PROGRESS][which];
+    fn no_damaged_file_panics(which in 0..4usize, at in 0..900usize, length in 0..30usize, new in "[-#>`*:.0-9a-zé \n\t()\\[\\]%]{0,8}") {
+        let text = [LESSON, COURSE, PROGRESS, include_str!("samples/progress-format-2.txt")][which];
         let at = at % text.len();
         let text = [&text[..at], &new, &text[(at + length).min(text.len())..]].concat();
         let lines = 1..=text.split('\n').count();

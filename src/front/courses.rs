@@ -1,7 +1,8 @@
 //! The file `courses.txt`: our courses, and the minutes that each of our lessons takes.
 
 use super::records;
-use crate::learning::course::{self, Course, Listed};
+use crate::learning::course::{self, Course, Listed, NAME_KEY, TEXT_KEY};
+use link::Link;
 
 pub struct Courses<'a> {
     pub lessons: Vec<Listed<'a>>,
@@ -13,6 +14,23 @@ pub struct OurCourse<'a> {
     pub name: &'a str,
     pub text: String,
     pub course: Course,
+}
+
+impl Courses<'_> {
+    /// The course that a link names or holds; `None` if it does neither.
+    pub fn in_link(&self, link: &Link) -> Option<Result<Course, String>> {
+        let (key, value) = link.parts.iter().rfind(|(key, _)| key == NAME_KEY || key == TEXT_KEY)?;
+        let text = match self.ours.iter().find(|ours| ours.name == value) {
+            _ if key == TEXT_KEY => link::packed::unpack(value).map_err(String::from),
+            Some(ours) => Ok(ours.text.clone()),
+            None => Err(format!("there is no course “{}”", link::shorten(value))),
+        };
+        Some(
+            text.and_then(|text| {
+                course::read(&text, &self.lessons).map_err(|(line, why)| format!("line {line}: {why}"))
+            }),
+        )
+    }
 }
 
 /// Reads the file. `None`: the text is something else, such as a host's error page.

@@ -1,5 +1,5 @@
-//! The content of the front page. The build writes the page itself, and a file each for the courses and the search.
-//! Those have one record per line, with tabs between its fields.
+//! The content of the front page. The build writes the page itself, and a file each for the courses, the recaps and
+//! the search. Those have one record per line, with tabs between its fields.
 
 pub mod courses;
 pub mod doors;
@@ -9,6 +9,7 @@ pub mod index;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod page;
 pub mod paths;
+pub mod recaps;
 pub mod search;
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -11,10 +11,14 @@ pub struct Thing {
 }
 
 pub fn things(lesson: &Lesson) -> Vec<Thing> {
-    let texts = blocks(lesson.recap).into_iter().flat_map(|block| match block {
+    in_recap(lesson.slug, lesson.recap)
+}
+
+pub fn in_recap(lesson_name: &str, recap: &str) -> Vec<Thing> {
+    let texts = blocks(recap).into_iter().flat_map(|block| match block {
         Block::Paragraph(text) => vec![text],
         Block::List { items, .. } => items,
         Block::Table(_) | Block::Code(_) => Vec::new(),
     });
-    texts.zip(1..).map(|(text, number)| Thing { name: format!("{}.{number}", lesson.slug), text }).collect()
+    texts.zip(1..).map(|(text, number)| Thing { name: format!("{lesson_name}.{number}"), text }).collect()
 }

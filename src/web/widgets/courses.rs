@@ -2,7 +2,7 @@
 
 use crate::front::courses::{self, Courses};
 use crate::learning::LessonRef;
-use crate::learning::course::{self, Course, Item, NAME_KEY, TEXT_KEY};
+use crate::learning::course::{Course, Item};
 use crate::markup::address;
 use crate::web::dom::site;
 use crate::web::dom::ui::{El, div};
@@ -49,12 +49,7 @@ fn reader_module() -> Result<LoadCourse, SplitLoaderError> {
 }
 
 fn course_at(fragment: &str, all: &Courses) -> Option<Course> {
-    let text = match link::parse(fragment).0.parts.first()? {
-        (key, name) if key == NAME_KEY => all.ours.iter().find(|ours| ours.name == name)?.text.clone(),
-        (key, packed) if key == TEXT_KEY => link::packed::unpack(packed).ok()?,
-        _ => return None,
-    };
-    course::read(&text, &all.lessons).ok()
+    all.in_link(&link::parse(fragment).0)?.ok()
 }
 
 /// Builds something from the reader's course and the fragment that opens it. `None` if they have no course.

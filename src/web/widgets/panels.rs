@@ -394,3 +394,10 @@ pub fn computing(page: PageState) -> El {
         move || vec![el("label").class("computing").text("Computing…").child(bar())],
     )
 }
+
+/// What was wrong in the address of a page that has no run.
+pub fn address_notes(bad: Vec<Complaint>) -> El {
+    let notes = div("notes").attr("role", "alert");
+    let place = notes.clone();
+    notes.child(messages(bad, move || place.remove()))
+}

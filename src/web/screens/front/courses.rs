@@ -5,6 +5,7 @@ use crate::front::courses::Courses;
 use crate::front::paths;
 use crate::learning::LessonRef;
 use crate::learning::course::{self, Course, Item, NAME_KEY, Section, TEXT_KEY, duration};
+use crate::learning::revision::SECTIONS_KEY;
 use crate::markup::tag;
 use crate::web::widgets::courses::{bind_lesson, load, thumbnail};
 
@@ -96,7 +97,15 @@ fn overview(all: &Courses, unknown_name: Option<&str>) -> Vec<El> {
     let missing = unknown_name.map(|name| p(&format!("There is no course “{}”. These are ours.", link::shorten(name))));
     let head =
         heading("Courses and your progress").child(missing.map(|line| line.class("claim").attr("role", "alert")));
-    vec![head, progress::missed(), el("h2").text("Courses"), paths(all), el("keep-offline"), progress::keeping()]
+    vec![
+        head,
+        progress::practice(),
+        progress::missed(),
+        el("h2").text("Courses"),
+        paths(all),
+        el("keep-offline"),
+        progress::keeping(),
+    ]
 }
 
 fn mistake(line: usize, why: &str, text: &str) -> Vec<El> {
@@ -104,7 +113,7 @@ fn mistake(line: usize, why: &str, text: &str) -> Vec<El> {
     let field = area.cast::<web_sys::HtmlTextAreaElement>();
     let again = move || {
         if let Some(it) = &field {
-            arrival::go_and(&course::fragment_of_own(&it.value()), None);
+            arrival::go_and(&course::fragment_of_own(&course::with_files(&it.value(), &[])), None);
         }
     };
     let why = p(&format!("Line {line}: {why}.")).class("claim").attr("role", "alert");
@@ -127,11 +136,16 @@ fn course_page(course: &Course, text: &str, fragment: String, is_own: bool) -> V
             open(item).child(thumbnail(item)).child(el("span").text(&item.title)).child(el("small").text(&about)),
         )
     };
-    let section = |Section { title, about, items }: &Section| {
+    let section = |(Section { title, about, items }, number): (&Section, usize)| {
         let minutes = el("small").text(&duration(items.iter().map(|item| item.minutes).sum()));
         let head = (!title.is_empty()).then(|| el("h2").text(title).text(" ").child(minutes));
         let about = (!about.is_empty()).then(|| p(about).class("soft"));
-        el("section").child(head).child(about).child(el("ol").class("bare course-lessons").child(items.iter().map(row)))
+        let lessons = el("ol").class("bare course-lessons").child(items.iter().map(row));
+        el("section")
+            .child(head)
+            .child(about)
+            .child(lessons)
+            .child((!title.is_empty() && !items.is_empty()).then(|| to_revision(&fragment, number)))
     };
     let has_begun = progress.has_begun(course);
     let go_on = match next {
@@ -140,8 +154,7 @@ fn course_page(course: &Course, text: &str, fragment: String, is_own: bool) -> V
         }
         None => el("b").text("✓ You have finished this course."),
     };
-    let author = if course.author.is_empty() { "this course’s author" } else { &course.author };
-    let byline = is_own.then(|| p(&format!("Put together by {author}, not by Moving Parts.")).class("soft"));
+    let byline = is_own.then(|| p(&course.byline()).class("soft"));
     let head = heading(&course.title).child(p(&course.about).class("claim")).child(byline);
     let start = div("course-start")
         .child(go_on)
@@ -152,7 +165,12 @@ fn course_page(course: &Course, text: &str, fragment: String, is_own: bool) -> V
         .child(el("a").attr("href", "#/courses").text("All courses, and your progress"));
     let offline = el("keep-offline").attr("topics", &topics_of(course).join(" "));
     let top = [head, start, offline, progress::reminder()];
-    top.into_iter().chain(course.sections.iter().map(section)).chain([more]).collect()
+    top.into_iter().chain(course.sections.iter().zip(1..).map(section)).chain([more]).collect()
+}
+
+fn to_revision(fragment: &str, sections: usize) -> El {
+    let address = format!("{}&{SECTIONS_KEY}={sections}", course::revision(fragment));
+    div("onward").child(el("a").attr("href", &address).text("Revise up to here ›"))
 }
 
 /// The explainers that a course needs. For a teacher's own lesson, these are all that its text names.

@@ -9,15 +9,16 @@ mod progress;
 
 use crate::front::figures::HEADLINES;
 use crate::markup::address::FRONT;
-use crate::markup::top_bar::{logo, skip_link};
-use crate::web::dom::ui::{El, built, div, el};
+use crate::web::dom::ui::{El, div};
 use crate::web::dom::written::{self, Written};
 use crate::web::dom::{browser, frame};
 use crate::web::loading::{LoadingPart, Missing, When, load};
 use crate::web::state::arrival::{self, Arrival};
 use crate::web::tools::authoring::dropping::file_button;
 use crate::web::tools::data::offer_data;
-use crate::web::widgets::{panels, search, top_bar};
+use crate::web::widgets::course_bar::course_bar;
+use crate::web::widgets::panels::address_notes;
+use crate::web::widgets::{search, top_bar};
 use link::{Complaint, Link};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
@@ -58,8 +59,7 @@ pub fn course_screen(link: Link, bad: Vec<Complaint>) -> Vec<El> {
 }
 
 fn course_page(link: &Link, bad: Vec<Complaint>) -> Vec<El> {
-    let header = el("header").child([built(skip_link(FRONT)), built(logo()).attr("href", "#/"), search::field()]);
-    vec![header, notes(bad), courses::page(link)]
+    vec![course_bar(link), address_notes(bad), courses::page(link)]
 }
 
 fn show(name: &str, page: Written, bad: Vec<Complaint>) -> Vec<El> {
@@ -68,7 +68,7 @@ fn show(name: &str, page: Written, bad: Vec<Complaint>) -> Vec<El> {
     search::bind(root.find(".search"));
     top_bar::close_when_done(root.find(".menu"));
     if name != FRONT {
-        return vec![notes(bad)];
+        return vec![address_notes(bad)];
     }
     for (place, headline) in root.find_all(".headline").into_iter().zip(&HEADLINES) {
         headline::bind(place, headline);
@@ -80,11 +80,5 @@ fn show(name: &str, page: Written, bad: Vec<Complaint>) -> Vec<El> {
     }
     root.find(".to-data").on("click", |_| offer_data(None));
     root.find(".file-place").child(file_button("Open a lesson or course"));
-    vec![notes(bad), with_courses_module(move |module| vec![(module.on_front_page)(root.clone())])]
-}
-
-fn notes(bad: Vec<Complaint>) -> El {
-    let notes = div("notes").attr("role", "alert");
-    let place = notes.clone();
-    notes.child(panels::messages(bad, move || place.remove()))
+    vec![address_notes(bad), with_courses_module(move |module| vec![(module.on_front_page)(root.clone())])]
 }

@@ -11,12 +11,29 @@ use crate::web::state::way_back::{self, WayBack};
 use crate::web::tools::authoring::dropping::file_button;
 use crate::web::widgets::courses::lesson_href;
 use explainer::words::count;
+use practice::address::{PRACTICE, REVISE};
 
 const OVERVIEW: &str = "#/courses";
 
 fn due_link(progress: &Progress) -> Option<El> {
     let due = progress.missed().filter(|(_, missed)| missed.due <= now()).count();
     (due > 0).then(|| el("a").attr("href", OVERVIEW).text(&format!("Try {} again", count(due, "missed prediction"))))
+}
+
+fn to_page(name: &str) -> El {
+    el("a").attr("href", &["#/", name].concat())
+}
+
+fn due_questions(progress: &Progress) -> Option<El> {
+    let due = progress.memories().filter(|memory| memory.is_due(now())).count();
+    (due > 0).then(|| to_page(PRACTICE).text(&format!("Practise: {} due", count(due, "question"))))
+}
+
+/// The ways from the page of all courses to practice and revision.
+pub fn practice() -> El {
+    let practise =
+        due_questions(&read_progress()).unwrap_or_else(|| to_page(PRACTICE).text("Practise with fresh numbers"));
+    div("course-start").child([practise.class("go-on"), to_page(REVISE).text("Revise the things to remember")])
 }
 
 /// The lines on the first screen, for a reader who has been here before.
@@ -33,12 +50,15 @@ pub fn onward() -> Option<El> {
     let finished = progress.lessons.iter().filter(|visit| visit.is_finished).count();
     let all = el("a").attr("href", OVERVIEW).text(&format!("Your progress: {} finished", count(finished, "lesson")));
     let line = el("nav").class("onward returning").label("Where you were");
-    (!progress.is_empty()).then(|| line.child(lesson).child(course).child(due_link(&progress)).child(all))
+    (!progress.is_empty()).then(|| {
+        line.child(lesson).child(course).child(due_questions(&progress).or_else(|| due_link(&progress))).child(all)
+    })
 }
 
-/// The line on a course's page, if predictions are due.
+/// The line on a course's page, if questions or predictions are due.
 pub fn reminder() -> El {
-    div("onward").child(due_link(&read_progress()))
+    let progress = read_progress();
+    div("onward").child(due_questions(&progress)).child(due_link(&progress))
 }
 
 pub fn missed() -> El {
@@ -67,6 +87,10 @@ pub fn missed() -> El {
 pub fn keeping() -> El {
     let progress = read_progress();
     let finished = progress.lessons.iter().filter(|visit| visit.is_finished).count();
+    let practised = match progress.memories().count() {
+        0 => String::new(),
+        exercises => format!(" and practised {}", count(exercises, "exercise")),
+    };
     let place = match is_progress_kept() {
         true => {
             "Your progress is only in this browser, and nobody else sees it. Safari may erase it after seven days \
@@ -93,6 +117,6 @@ pub fn keeping() -> El {
     el("section")
         .class("teachers")
         .child(el("h2").text("Your progress"))
-        .child(p(&format!("You have finished {}. {place}", count(finished, "lesson"))))
+        .child(p(&format!("You have finished {}{practised}. {place}", count(finished, "lesson"))))
         .child(div("row").child(own).child(file_button("Open saved progress, or a course")))
 }
