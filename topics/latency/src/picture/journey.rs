@@ -108,7 +108,9 @@ impl<'a> Journey<'a> {
         let top = lens.centre.up(lens.radius);
         let target =
             if top.y > self.note.bottom() + sketch.space.medium { top } else { lens.origin().up(lens.user_radius()) };
-        sketch.note(self.note, stations::note(frame, self.stations, current.station), target);
+        if !frame.is_places_only() {
+            sketch.note(self.note, stations::note(frame, self.stations, current.station), target);
+        }
         gestures::draw_drag(sketch, self, frame);
     }
 }

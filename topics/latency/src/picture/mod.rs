@@ -40,6 +40,8 @@ const HUNDRED: usize = 5;
 const WORK: usize = 6;
 /// Only the bars of the request, under a note on series and parallel.
 const BARS: usize = 7;
+/// Only the places, without the note and the bars that would answer an exercise.
+const PLACES: usize = 8;
 
 const LOWEST_JOURNEY: Em = Em(10.5);
 const LOWEST_TABLE: Em = Em(15.0);
@@ -97,6 +99,10 @@ impl Frame<'_> {
         self.has(BARS) && self.world.is_journey() && !self.is_table()
     }
 
+    fn is_places_only(self) -> bool {
+        self.has(PLACES) && !self.has(ALL)
+    }
+
     /// Whether the picture shows one request, without the latency numbers.
     fn is_request(self) -> bool {
         self.is_bars_only() || !self.world.shows_numbers() && !self.is_table()
@@ -126,7 +132,8 @@ impl Frame<'_> {
         let request =
             waterfall::height(sketch, self).max(LEAST_REQUEST_SHARE * stage.h).min(MOST_REQUEST_SHARE * stage.h);
         let is_plain = world.setup.settings.hidden != Hidden::Unseen && !self.has(SCALE) && !self.has(SOURCES);
-        let has_human = self.has(HUMAN) || is_plain && (!has_request || stage.h >= THREE_BANDS * sketch.em);
+        let has_room = !has_request || stage.h >= THREE_BANDS * sketch.em;
+        let has_human = self.has(HUMAN) || is_plain && has_room && !self.is_places_only();
         let has_sources = self.has(SOURCES) || world.is_table_open || world.setup.settings.table();
         let band = |share: f32| Track::share(share).at_least(LOWEST_BAND * sketch.em).optional();
         let gap = if builds && stage.h >= THREE_BANDS * sketch.em { sketch.space.large } else { sketch.space.medium };
@@ -153,6 +160,7 @@ impl Drawing for World {
         Part { key: "hundred", label: "100 requests" },
         Part::for_steps("work"),
         Part::for_steps("bars"),
+        Part::for_steps("places"),
     ];
 
     fn scene(&self, at: Micros, view: &View, view_cache: &mut ViewCache) -> Scene {

@@ -58,6 +58,10 @@ pub fn scene(frame: Frame) -> Scene {
         return sketch.finish();
     }
     let scenery = Scenery::of(setup);
+    if let Some(scenery) = scenery.as_ref().filter(|_| frame.is_places_only()) {
+        scenery.draw(&mut sketch, stage.fitted(1.0 / SCENERY_ASPECT), frame);
+        return sketch.finish();
+    }
     let has_steps = !has_hundred || scenery.is_none() || setup.title().is_none() && stage.h >= THREE_BANDS * sketch.em;
     let lowest_hundred = if has_hundred { LOWEST_HUNDRED * sketch.em } else { 0.0 };
     let least = (SQUEEZED * waterfall::height(&sketch, frame)).min(stage.h - lowest_hundred - sketch.space.large);

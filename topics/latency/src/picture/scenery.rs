@@ -61,7 +61,7 @@ impl<'a> Scenery<'a> {
             Scenery::Chain(legs) => chain(sketch, area, frame, legs),
             Scenery::Map => map(sketch, area.fitted(MAP_WIDTH / MAP_HEIGHT), frame),
         };
-        if let Some((text, target)) = note {
+        if let Some((text, target)) = note.filter(|_| !frame.is_places_only()) {
             sketch.note(band, text, target);
         }
     }
