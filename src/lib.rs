@@ -5,6 +5,7 @@ include!(concat!(env!("OUT_DIR"), "/topics.rs"));
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod article;
+pub mod exam;
 pub mod explainers;
 pub mod export;
 pub mod front;

@@ -1,4 +1,4 @@
-//! The files that readers open: lessons, courses and progress.
+//! The files that readers open: lessons, courses, progress and exercises.
 
 use super::{course, progress};
 use explainer::lesson::own;
@@ -13,6 +13,8 @@ pub enum Opened {
     /// With the lessons that were opened together with it.
     Course(String),
     Progress(String),
+    /// Each with the name of its file.
+    Exercises(Vec<(String, String)>),
 }
 
 /// The text of a file in UTF-8, or in UTF-16 as Windows saves “Unicode”.
@@ -29,7 +31,7 @@ pub fn text_of(bytes: &[u8]) -> Result<String, &'static str> {
     Ok(text.trim_start_matches('\u{feff}').into())
 }
 
-/// Whether a file is meant as a lesson, a course or progress. “# ” alone may also be a comment or the prompt of root.
+/// Whether a file is meant as one of those. “# ” alone may also be a comment or the prompt of root.
 pub fn is_for_learning(name: &str, text: &str) -> bool {
     let is_part = |line: &str| ["## ", "- Format:", "- Run:"].iter().any(|start| line.starts_with(start));
     let is_lesson = text.trim_start().starts_with("# ") && text.lines().any(is_part);
@@ -46,15 +48,18 @@ pub fn recognise(mut files: Vec<(String, String)>) -> Result<Opened, String> {
             false => Err(format!("a course may have {} KB with its lessons; split it", course::MOST_BYTES / 1_000)),
         };
     }
+    if !files.is_empty() && files.iter().all(|(_, text)| practice::is_exercise(text)) {
+        return Ok(Opened::Exercises(files));
+    }
     let (name, text) = match files.pop() {
         Some(file) if files.is_empty() => file,
-        _ => return Err("open one file at a time, or a course together with its lessons".into()),
+        _ => return Err("open one file at a time, several exercises, or a course together with its lessons".into()),
     };
     if progress::is_progress(&text) {
         return Ok(Opened::Progress(text));
     }
     if !is_for_learning(&name, &text) {
-        return Err("this is no lesson, course or saved progress".into());
+        return Err("this is no lesson, course, exercise, homework or saved progress".into());
     }
     own::check_size(text.len())?;
     Ok(Opened::Lesson(text))

@@ -1,8 +1,10 @@
 //! Lessons on the command line: their files for the page, their mistakes, and their words.
 
+use super::exercises;
 use explainer::lesson::draft::Fault;
 use explainer::lesson::{Mistake, StepRun, glossary, library, own};
 use explainer::{Readout, Step, prose};
+use moving_parts::exam::hand_in::is_hand_in;
 use moving_parts::explainers::{TOPICS, find};
 use moving_parts::front::courses;
 use moving_parts::learning::course;
@@ -30,12 +32,13 @@ pub fn write(dir: &Path) -> io::Result<()> {
     fail_with(mistakes)
 }
 
-/// Runs every step of these lesson files, or of all lessons, and fails with their mistakes.
+/// Runs these files, or all our lessons and exercises, and fails with their mistakes.
 pub fn check(files: &[&str]) -> io::Result<()> {
     let mut mistakes = Vec::new();
     if files.is_empty() {
         for topic in TOPICS {
             mistakes.extend(library::mistakes(topic, None)?);
+            mistakes.extend(exercises::mistakes(topic.entry.meta.slug, None)?);
         }
     }
     // A course may name the files of its lessons.
@@ -48,10 +51,12 @@ pub fn check(files: &[&str]) -> io::Result<()> {
         let path = Path::new(file).canonicalize().map_err(|error| io::Error::other(format!("{file}: {error}")))?;
         let is_in = |slug| library::folder(slug).canonicalize().ok().as_deref() == path.parent();
         let topic = TOPICS.iter().find(|topic| is_in(topic.entry.meta.slug) && file.ends_with(".md"));
-        match topic {
-            Some(topic) => mistakes.extend(library::mistakes(topic, path.file_name().and_then(|name| name.to_str()))?),
-            None => {
-                let faults = faults_of_own(&fs::read(&path)?, &all_files)?.into_iter();
+        let name = path.file_name().and_then(|name| name.to_str());
+        match (topic, exercises::topic_of(&path)) {
+            (Some(topic), _) => mistakes.extend(library::mistakes(topic, name)?),
+            (_, Some(topic)) => mistakes.extend(exercises::mistakes(topic, name)?),
+            _ => {
+                let faults = faults_of_own(file, &fs::read(&path)?, &all_files)?.into_iter();
                 mistakes.extend(faults.map(|(line, why)| Mistake { file: file.to_string(), line, why }));
             }
         }
@@ -59,15 +64,21 @@ pub fn check(files: &[&str]) -> io::Result<()> {
     fail_with(mistakes.iter().map(ToString::to_string).collect())
 }
 
-/// The mistakes of a teacher's own lesson, course or progress, as the page would name them.
-fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec<Fault>> {
+/// The mistakes of a teacher's own lesson, course, progress or exercise, or of a hand-in, as the page would name them.
+fn faults_of_own(file: &str, bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec<Fault>> {
     let text = files::text_of(bytes).map_err(String::from);
+    if let Some(text) = text.as_ref().ok().filter(|text| is_hand_in(file, text)) {
+        return Ok(Vec::from_iter(exercises::print_marks(text).err()));
+    }
     let text = match text.and_then(|text| files::recognise(vec![(".md".into(), text)])) {
         Ok(Opened::Lesson(text)) => text,
         Ok(Opened::Course(text)) => {
             let file = courses::write()?;
             let ours = courses::read(&file).map(|all| all.lessons).unwrap_or_default();
             return Ok(Vec::from_iter(course::read(&course::with_files(&text, all_files), &ours).err()));
+        }
+        Ok(Opened::Exercises(all)) => {
+            return Ok(all.iter().flat_map(|(_, text)| exercises::faults_of_own(text)).collect());
         }
         Ok(Opened::Progress(text)) => return Ok(Vec::from_iter(Progress::read(&text).1)),
         Err(why) => return Ok(vec![(1, why)]),

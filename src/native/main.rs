@@ -8,6 +8,7 @@
 extern crate headline as moving_parts;
 
 mod bench;
+mod exercises;
 mod lessons;
 mod pages;
 mod pastes;
@@ -108,7 +109,11 @@ fn print_found(query: &str) -> io::Result<()> {
 }
 
 fn write_front(dir: &Path) -> io::Result<()> {
-    let files = [("search.txt", front::index::write()?), ("courses.txt", front::courses::write()?)];
+    let files = [
+        ("search.txt", front::index::write()?),
+        ("courses.txt", front::courses::write()?),
+        ("revise.txt", front::recaps::write()),
+    ];
     let in_dir = |error| io::Error::other(format!("{}: {error}", dir.display()));
     files.iter().try_for_each(|(name, text)| std::fs::write(dir.join(name), text)).map_err(in_dir)
 }

@@ -30,6 +30,13 @@ pub struct Numbers {
     checks: Vec<Check>,
 }
 
+impl Exercise {
+    /// The same for two seeds that draw the same values. It runs no model. `None` if the draw has a mistake.
+    pub fn digest_of_draw(&self, seed: u64) -> Option<u64> {
+        Numbers::draw(self, seed).ok().map(|numbers| sim::digest(&numbers.drawn))
+    }
+}
+
 impl Numbers {
     pub fn draw(exercise: &Exercise, seed: u64) -> Result<Numbers, Fault> {
         let mut random = stream(seed, "exercise");

@@ -2,6 +2,7 @@
 
 use crate::formula::is_equal;
 use crate::{Run, number};
+use explainer::Readout;
 use explainer::prose::{Piece, pieces, plain};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -69,7 +70,7 @@ impl Variant {
 
     /// Reads what a reader has typed, or says why it is no number.
     pub fn read(&self, typed: &str) -> Result<Answer, String> {
-        number::read(typed, &self.unit).map(Answer::Number)
+        number::read(typed, &self.unit).or_else(|_| number::read(typed, &singular(&self.unit))).map(Answer::Number)
     }
 
     pub fn candidate(&self, answer: Answer) -> Option<&Candidate> {
@@ -78,14 +79,18 @@ impl Variant {
 
     /// What a reader is told who has made one of the usual mistakes.
     pub fn remark(&self, answer: Answer) -> Option<&str> {
-        let tolerance = |mistake| match (mistake, self.right.answer) {
+        let made = self.mistakes.iter().find(|(mistake, _)| is_near(answer, *mistake, self.tolerance_around(*mistake)));
+        if self.accepts(answer) { None } else { made.map(|(_, remark)| &**remark) }
+    }
+
+    /// The tolerance, scaled from the right number to a mistaken one.
+    pub fn tolerance_around(&self, mistake: Answer) -> f64 {
+        match (mistake, self.right.answer) {
             (Answer::Number(mistake), Answer::Number(right)) if right != 0.0 => {
                 (self.tolerance * mistake / right).abs()
             }
             _ => self.tolerance,
-        };
-        let made = self.mistakes.iter().find(|(mistake, _)| is_near(answer, *mistake, tolerance(*mistake)));
-        if self.accepts(answer) { None } else { made.map(|(_, remark)| &**remark) }
+        }
     }
 
     /// An answer as plain text, with its unit.
@@ -109,7 +114,15 @@ impl Variant {
 
 pub(crate) fn with_unit(value: f64, unit: &str) -> String {
     let gap = if unit.starts_with(char::is_alphabetic) { " " } else { "" };
-    [&number::shown(value), gap, unit].concat()
+    let shown = number::shown(value);
+    let unit = if shown == "1" { singular(unit) } else { unit.into() };
+    shown + gap + &unit
+}
+
+/// A unit such as “Gbit/s” is no plural.
+fn singular(unit: &str) -> String {
+    let is_words = unit.chars().all(|letter| letter.is_lowercase() || letter == ' ');
+    if is_words { Readout::count("", 1, unit).label } else { unit.into() }
 }
 
 fn is_near(one: Answer, other: Answer, tolerance: f64) -> bool {

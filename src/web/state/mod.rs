@@ -13,6 +13,7 @@ mod demonstration;
 pub mod explored;
 mod export;
 mod first_view;
+pub mod homework;
 mod lesson;
 pub mod onward;
 mod opening;

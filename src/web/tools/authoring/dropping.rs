@@ -1,6 +1,7 @@
 //! Lessons, courses and progress as files: dropping, pasting, picking and saving them.
 
 use super::{Task, request};
+use crate::exam::hand_in;
 use crate::web::dom::notice::announce;
 use crate::web::dom::ui::{El, el, target_of};
 use crate::web::dom::{browser, frame};
@@ -44,7 +45,7 @@ fn paste(event: &Event) {
     event.prevent_default();
     match text.trim_start() {
         "" => open_files(data.files()),
-        start if start.starts_with("# ") => request(Task::OpenText(text)),
+        start if start.starts_with("# ") || start.starts_with(hand_in::HEAD) => request(Task::OpenText(text)),
         _ => offer_data(Some(Source::Text(text))),
     }
 }
@@ -57,7 +58,7 @@ fn dragged_files(event: &Event) -> Option<FileList> {
     data.files()
 }
 
-/// A button that opens lessons, a course or saved progress from the disk.
+/// A button that opens files from the disk as if they were dropped.
 pub fn file_button(label: &str) -> El {
     let input = el("input").attr("type", "file").attr("multiple", "").attr("accept", ".md,.markdown,.txt");
     let input = input.on("change", |event| {

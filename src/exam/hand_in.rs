@@ -1,0 +1,129 @@
+//! The file that a student hands in. The browser keeps unfinished homework in the same format.
+
+use super::name::Name;
+use super::{MOST_EXERCISES, code_of, short_digest};
+use explainer::lesson::draft::Fault;
+use link::Link;
+use practice::{Answer, Candidate, Variant};
+
+pub const HEAD: &str = "Moving Parts homework, format ";
+const FORMAT: u32 = 1;
+const CHECK: &str = "Check: ";
+pub const ENDING: &str = ".homework.txt";
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct HandIn {
+    pub name: Name,
+    pub homework: Link,
+    /// By the student's clock, in seconds since 1970.
+    pub saved_s: u64,
+    pub replies: Vec<Reply>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Reply {
+    /// The `digest_of_runs` of the variant that the student saw.
+    pub question: String,
+    pub answer: Option<Answer>,
+}
+
+/// Changes with a question's settings and actions. It has the runs of all candidates, and so does not tell the right one.
+pub fn digest_of_runs(variant: &Variant) -> String {
+    let written =
+        |candidate: &Candidate| link::write(&Link { at: None, follow: None, ..candidate.run.attempt.link.clone() });
+    short_digest(&String::from_iter(variant.candidates.iter().map(written)))
+}
+
+/// Whether a file is meant as a hand-in, even if it is damaged.
+pub fn is_hand_in(file_name: &str, text: &str) -> bool {
+    let mut words = text.split_whitespace();
+    file_name.ends_with(ENDING) || HEAD.split_whitespace().all(|word| words.next() == Some(word))
+}
+
+impl HandIn {
+    pub fn code(&self) -> String {
+        code_of(&self.homework)
+    }
+
+    pub fn answered(&self) -> usize {
+        self.replies.iter().filter(|reply| reply.answer.is_some()).count()
+    }
+
+    pub fn write(&self) -> String {
+        let mut lines = vec![
+            format!("{HEAD}{FORMAT}"),
+            format!("Name: {}", self.name.as_str()),
+            format!("Homework: {}", link::write(&self.homework)),
+            format!("Saved: {}", self.saved_s),
+        ];
+        lines.extend(self.replies.iter().zip(1..).map(|(reply, number)| format!("Answer {number}: {}", reply.write())));
+        let text = lines.join("\n");
+        format!("{text}\n{CHECK}{}\n", short_digest(&text))
+    }
+
+    pub fn read(text: &str) -> Result<HandIn, Fault> {
+        let lines = checked_lines(text)?;
+        let reply = |index: usize| field(&lines, index, &format!("Answer {}", index - 3), Reply::read);
+        Ok(HandIn {
+            name: field(&lines, 1, "Name", |name| Name::read(name).ok())?,
+            homework: field(&lines, 2, "Homework", read_link)?,
+            saved_s: field(&lines, 3, "Saved", |seconds| seconds.parse().ok())?,
+            replies: (4..lines.len()).map(reply).collect::<Result<_, _>>()?,
+        })
+    }
+}
+
+/// A line's number and its text.
+type Line = (usize, String);
+
+/// The lines that the checksum covers. Line ends, empty lines and spaces may change on the way to the teacher.
+fn checked_lines(text: &str) -> Result<Vec<Line>, Fault> {
+    let text = text.replace("\r\n", "\n");
+    let tidy = text.split(['\n', '\r']).map(|line| Vec::from_iter(line.split_whitespace()).join(" "));
+    let mut lines = Vec::from_iter((1..).zip(tidy).filter(|(_, line)| !line.is_empty()));
+    let (first, head) = lines.first().ok_or((1, "the file is empty".into()))?;
+    match head.strip_prefix(HEAD).and_then(|format| format.parse::<u32>().ok()) {
+        Some(FORMAT) => {}
+        Some(newer) if newer > FORMAT => return Err((*first, format!("format {newer} needs a newer page than this"))),
+        _ => return Err((*first, "this is not a file that the homework page has saved".into())),
+    }
+    let (last, end) = lines.pop().unwrap_or_default();
+    let check = end.strip_prefix(CHECK).ok_or((last, "the file is cut off, or has text after its end".into()))?;
+    if check != short_digest(&Vec::from_iter(lines.iter().map(|(_, line)| line.as_str())).join("\n")) {
+        return Err((last, "the file was changed or damaged after it was saved".into()));
+    }
+    Ok(lines)
+}
+
+fn field<T>(lines: &[Line], index: usize, key: &str, read: fn(&str) -> Option<T>) -> Result<T, Fault> {
+    let (number, line) = lines.get(index).or(lines.last()).cloned().unwrap_or_default();
+    let value = line.strip_prefix(key).and_then(|rest| rest.strip_prefix(": "));
+    value.and_then(read).ok_or_else(|| (number, format!("the line “{key}” is missing or damaged")))
+}
+
+fn read_link(fragment: &str) -> Option<Link> {
+    let (link, complaints) = link::parse(fragment);
+    // One part is the title.
+    (complaints.is_empty() && link.parts.len() <= MOST_EXERCISES + 1).then_some(link)
+}
+
+impl Reply {
+    fn write(&self) -> String {
+        let answer = match self.answer {
+            None => "none".into(),
+            Some(Answer::Number(value)) => value.to_string(),
+            Some(Answer::Option(index)) => format!("option {}", index + 1),
+        };
+        format!("{answer} (question {})", self.question)
+    }
+
+    fn read(text: &str) -> Option<Reply> {
+        let (answer, question) = text.strip_suffix(')')?.split_once(" (question ")?;
+        let answer = match answer.strip_prefix("option ") {
+            Some(number) => Some(Answer::Option(number.parse::<usize>().ok()?.checked_sub(1)?)),
+            None if answer == "none" => None,
+            None => Some(Answer::Number(answer.parse().ok().filter(|value: &f64| value.is_finite())?)),
+        };
+        Some(Reply { question: question.into(), answer })
+    }
+}

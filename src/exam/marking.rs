@@ -1,0 +1,165 @@
+//! Decides which of a class's files count, and marks their answers again from the seeds.
+
+use super::hand_in::{HandIn, Reply, digest_of_runs};
+use super::name::Name;
+use super::{Exam, Runnable, code_of, seeds};
+use link::Link;
+use practice::{Answer, number};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+pub const MOST_FILES: usize = 600;
+
+/// A file that a teacher has opened.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Received {
+    pub file: String,
+    pub content: Result<HandIn, String>,
+}
+
+impl Received {
+    /// A file has no `text` if it is too large or binary.
+    pub fn new(file: &str, text: Option<&str>) -> Received {
+        let text =
+            text.ok_or("this is not a small text file in UTF-8. If it is an archive or a folder, open the files in it");
+        let content = text.map_err(String::from).and_then(|text| HandIn::read(text).map_err(|(_, why)| why));
+        Received { file: file.into(), content }
+    }
+
+    pub fn is_for(&self, code: &str) -> bool {
+        self.content.as_ref().is_ok_and(|hand_in| hand_in.code() == code)
+    }
+}
+
+/// The homework that most of these files answer.
+pub fn commonest_homework(files: &[Received]) -> Option<Link> {
+    let mut counts = BTreeMap::new();
+    for link in files.iter().filter_map(|file| Some(&file.content.as_ref().ok()?.homework)) {
+        counts.entry(code_of(link)).or_insert((0, link)).0 += 1;
+    }
+    counts.into_values().max_by_key(|(count, _)| *count).map(|(_, link)| link.clone())
+}
+
+/// Why a file, or one of its answers, does not count.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Problem {
+    pub file: String,
+    pub why: String,
+    pub other_homework: Option<Link>,
+}
+
+impl Problem {
+    fn new(file: &str, why: impl Into<String>) -> Problem {
+        Problem { file: file.into(), why: why.into(), other_homework: None }
+    }
+}
+
+/// The files that count, in the order of the students' names, and what is wrong with the others.
+pub fn sort_out<'a>(exam: &Exam, files: &'a [Received]) -> (Vec<(&'a str, &'a HandIn)>, Vec<Problem>) {
+    let (code, mut counting, mut problems) = (exam.code(), Vec::new(), Vec::new());
+    for Received { file, content } in files {
+        match content {
+            Err(why) => problems.push(Problem::new(file, why)),
+            Ok(hand_in) if hand_in.code() != code => problems.push(Problem {
+                other_homework: Some(hand_in.homework.clone()),
+                ..Problem::new(file, format!("“{}” has answered another homework", hand_in.name.as_str()))
+            }),
+            Ok(hand_in) if hand_in.replies.len() != exam.exercises.len() => {
+                problems.push(Problem::new(file, "the file does not have one line for each question"));
+            }
+            Ok(hand_in) => counting.push((file.as_str(), hand_in)),
+        }
+    }
+    counting.sort_by_cached_key(|(file, hand_in)| {
+        (hand_in.name.order(), Reverse((hand_in.saved_s, hand_in.answered())), file.len(), *file)
+    });
+    counting.dedup_by(|(file, hand_in), (kept_file, kept)| {
+        let is_duplicate = hand_in.name.key() == kept.name.key();
+        problems.extend(is_duplicate.then(|| Problem::new(file, duplicate(hand_in, kept_file, kept))));
+        is_duplicate
+    });
+    (counting, problems)
+}
+
+fn duplicate(hand_in: &HandIn, kept_file: &str, kept: &HandIn) -> String {
+    match hand_in.replies == kept.replies {
+        true => format!("the same name and answers are in {kept_file}, which counts"),
+        false => format!("“{}” has other answers in {kept_file}, which was saved last and counts", kept.name.as_str()),
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Verdict {
+    Right,
+    Wrong,
+    Blank,
+    /// With the reason.
+    NotMarked(String),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Mark {
+    pub seed: u64,
+    pub verdict: Verdict,
+    /// The student's answer and the right one, in words.
+    pub given: String,
+    pub right: String,
+}
+
+impl Mark {
+    pub fn of(exam_seed: u64, runnable: &Runnable, name: &Name, reply: &Reply) -> Mark {
+        let seed = seeds::of_homework(exam_seed, &runnable.exercise, name);
+        let not_marked = |why| Mark { seed, verdict: Verdict::NotMarked(why), given: "".into(), right: "".into() };
+        let variant = match runnable.variant(seed) {
+            Ok(variant) if digest_of_runs(&variant) == reply.question => variant,
+            Ok(_) => return not_marked("the exercise has changed since the student saw it".into()),
+            Err(why) => return not_marked(why),
+        };
+        let verdict = match reply.answer {
+            Some(answer) if variant.accepts(answer) => Verdict::Right,
+            Some(_) => Verdict::Wrong,
+            None => Verdict::Blank,
+        };
+        let given = match reply.answer {
+            // Rounded, a wrong answer could look like the right one.
+            Some(Answer::Number(value)) => number::exact(value),
+            Some(option) => variant.in_words(option),
+            None => String::new(),
+        };
+        Mark { seed, verdict, given, right: variant.in_words(variant.right.answer) }
+    }
+
+    pub fn in_words(&self) -> String {
+        match &self.verdict {
+            Verdict::Right => format!("Right: {}", self.given),
+            Verdict::Wrong => format!("Wrong: {}. The answer is: {}", self.given, self.right),
+            Verdict::Blank => format!("Not answered. The answer is: {}", self.right),
+            Verdict::NotMarked(why) => format!("Not marked: {why}"),
+        }
+    }
+}
+
+/// One student's marks.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    pub file: String,
+    pub name: Name,
+    pub marks: Vec<Mark>,
+}
+
+impl Row {
+    pub fn problems(&self) -> impl Iterator<Item = Problem> {
+        self.marks.iter().zip(1..).filter_map(|(mark, number)| match &mark.verdict {
+            Verdict::NotMarked(why) => {
+                Some(Problem::new(&self.file, format!("question {number} is not marked: {why}. The others count")))
+            }
+            _ => None,
+        })
+    }
+}
+
+/// How many marks are right, and how many could be marked.
+pub fn score<'a>(marks: impl IntoIterator<Item = &'a Mark>) -> (usize, usize) {
+    let marked = Vec::from_iter(marks.into_iter().filter(|mark| !matches!(mark.verdict, Verdict::NotMarked(_))));
+    (marked.iter().filter(|mark| mark.verdict == Verdict::Right).count(), marked.len())
+}

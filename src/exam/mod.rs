@@ -1,0 +1,162 @@
+//! Exams for a class: printed sheets, homework with its marks, and quizzes for Moodle and Canvas. See `docs/exams.md`.
+
+pub mod hand_in;
+pub mod marking;
+pub mod name;
+pub mod paper;
+pub mod quiz;
+pub mod seeds;
+pub mod still;
+pub mod table;
+#[cfg(test)]
+mod tests;
+
+use explainer::Entry;
+use explainer::lesson::draft::Fault;
+use explainer::words::count;
+use link::Link;
+use practice::address::{self, EXAM, HOMEWORK, OURS, OWN};
+use practice::{Exercise, Variant};
+
+pub const MOST_EXERCISES: usize = 60;
+pub const MOST_STUDENTS: usize = 300;
+pub const MOST_TITLE_LETTERS: usize = 80;
+const USUAL_STUDENTS: usize = 30;
+
+const TITLE: &str = "title";
+const STUDENTS: &str = "students";
+const SHOW: &str = "show";
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Exam {
+    /// May be empty. It has no effect on the numbers.
+    pub title: String,
+    pub seed: u64,
+    pub students: usize,
+    pub exercises: Vec<Exercise>,
+}
+
+/// The teacher's pages of an exam.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Page {
+    Choice,
+    Sheets,
+    Key,
+    Marks,
+}
+
+impl Page {
+    const NAMED: [(Page, &str); 3] = [(Page::Sheets, "sheets"), (Page::Key, "key"), (Page::Marks, "marks")];
+
+    fn named(name: &str) -> Option<Page> {
+        Page::NAMED.iter().find(|(_, known)| *known == name).map(|(page, _)| *page)
+    }
+
+    pub fn of(link: &Link) -> Page {
+        let part = link.parts.iter().rfind(|(key, _)| key == SHOW);
+        part.and_then(|(_, name)| Page::named(name)).unwrap_or(Page::Choice)
+    }
+
+    /// The fragment of this page for the link of an exam or of its homework.
+    pub fn fragment(self, mut link: Link) -> String {
+        link.parts.retain(|(key, _)| key != SHOW);
+        let named = Page::NAMED.iter().find(|(page, _)| *page == self);
+        link.parts.extend(named.map(|(_, name)| (SHOW.into(), name.to_string())));
+        link::write(&Link { slug: EXAM.into(), ..link })
+    }
+}
+
+impl Exam {
+    pub fn read(link: &Link, ours: &[Exercise]) -> Result<Exam, String> {
+        let seed = link.seed.ok_or("this link has no seed, so it may be cut off; ask for the whole link")?;
+        let exercises = address::named(link, ours)?;
+        let mut exam = Exam { title: String::new(), seed, students: USUAL_STUDENTS, exercises };
+        for (key, value) in &link.parts {
+            match key.as_str() {
+                TITLE if value.chars().count() > MOST_TITLE_LETTERS => {
+                    return Err(format!("a title has at most {MOST_TITLE_LETTERS} characters"));
+                }
+                TITLE => exam.title = value.clone(),
+                STUDENTS => exam.students = read_students(value)?,
+                SHOW if Page::named(value).is_some() => {}
+                OURS | OWN | address::TOPICS => {}
+                _ => return Err(format!("an exam has no part “{}”", link::shorten(&[key, "=", value].concat()))),
+            }
+        }
+        Ok(exam)
+    }
+
+    /// Says why this exam cannot be set.
+    pub fn check(&self) -> Result<(), String> {
+        match self.exercises.len() {
+            0 => Err("no exercise is chosen".into()),
+            1..=MOST_EXERCISES => Ok(()),
+            count => Err(format!("an exam has at most {MOST_EXERCISES} exercises, and this one has {count}")),
+        }
+    }
+
+    pub fn heading(&self) -> &str {
+        if self.title.trim().is_empty() { "Exercises" } else { self.title.trim() }
+    }
+
+    /// “8 questions, about 6 min”, for one who knows the matter.
+    pub fn size(&self) -> String {
+        let seconds: u64 = self.exercises.iter().map(|exercise| u64::from(exercise.seconds)).sum();
+        format!("{}, about {} min", count(self.exercises.len(), "question"), seconds.div_ceil(60))
+    }
+
+    /// It names each exercise, because a topic may get more of them later.
+    pub fn homework(&self) -> Link {
+        let mut link = Link { seed: Some(self.seed), ..address::with_exercises(HOMEWORK, &self.exercises) };
+        link.parts.extend((!self.title.is_empty()).then(|| (TITLE.into(), self.title.clone())));
+        link
+    }
+
+    pub fn fragment(&self, page: Page) -> String {
+        let mut link = self.homework();
+        link.parts.push((STUDENTS.into(), self.students.to_string()));
+        page.fragment(link)
+    }
+
+    pub fn code(&self) -> String {
+        code_of(&self.homework())
+    }
+}
+
+/// Eight characters that tell one exam from another: a digest of its seed and its exercises.
+pub fn code_of(link: &Link) -> String {
+    let exercises = link.parts.iter().filter(|(key, _)| key == OURS || key == OWN);
+    let texts = Vec::from_iter(exercises.map(|(_, value)| link::packed::unpack(value).unwrap_or_default()));
+    short_digest(&format!("{} {}", link.seed.unwrap_or_default(), texts.join(",")))
+}
+
+fn short_digest(text: &str) -> String {
+    format!("{:08x}", sim::digest(text) as u32)
+}
+
+pub fn read_students(text: &str) -> Result<usize, String> {
+    let count = text.trim().parse().ok().filter(|count| (1..=MOST_STUDENTS).contains(count));
+    count.ok_or_else(|| format!("the number of students must be from 1 to {MOST_STUDENTS}"))
+}
+
+/// An exercise with the explainer that runs it.
+#[derive(Clone)]
+pub struct Runnable {
+    pub exercise: Exercise,
+    pub entry: &'static Entry,
+}
+
+impl Runnable {
+    pub fn variant(&self, seed: u64) -> Result<Variant, String> {
+        self.exercise.variant(self.entry, seed).map_err(|fault| self.describe(fault))
+    }
+
+    fn describe(&self, (line, why): Fault) -> String {
+        format!("line {line} of “{}”: {why}", link::shorten(&self.exercise.title))
+    }
+}
+
+/// The message for an exercise whose topic is unknown.
+pub fn no_explainer(exercise: &Exercise) -> String {
+    format!("there is no explainer “{}”; correct the exercise’s line “Run”", link::shorten(&exercise.topic))
+}

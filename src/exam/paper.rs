@@ -1,0 +1,88 @@
+//! The students' sheets and the teacher's key.
+
+use super::Exam;
+use super::still::Still;
+use super::table::to_variant;
+use crate::markup::{Html, Words, div, fragment, tag};
+use explainer::snapshots::Screen;
+use practice::{Answer, Asking, Candidate, Exercise, Variant, number};
+
+/// Students times exercises. Each question has a picture, which the browser must keep and print.
+pub const MOST_QUESTIONS: usize = 2_000;
+pub const PICTURE: Screen = Screen { name: "paper", width: 480.0, height: 340.0, text: 14.0 };
+
+pub fn check(exam: &Exam) -> Result<(), String> {
+    exam.check()?;
+    match exam.students * exam.exercises.len() {
+        0..=MOST_QUESTIONS => Ok(()),
+        count => Err(format!(
+            "these sheets would have {count} questions in all, and the limit is {MOST_QUESTIONS}; \
+             choose fewer students or exercises"
+        )),
+    }
+}
+
+/// `sheet` counts from 1.
+pub fn sheet_head(exam: &Exam, sheet: usize) -> Html {
+    let which = tag("p").class("kicker").text(&format!("Sheet {sheet} · Exam {}", exam.code()));
+    let name = tag("p").text("Name ").child(blank());
+    div("exam-sheet-head").child(tag("div").child(which).child(tag("h2").text(exam.heading()))).child(name)
+}
+
+fn blank() -> Html {
+    tag("span").class("exam-blank")
+}
+
+/// A question's words. It names its sheet, since pages get separated.
+pub fn question(sheet: usize, number: usize, variant: &Variant, still: Option<&Still>) -> Html {
+    let words = Words { readouts: &[], run: still.map(|still| &*still.run) };
+    let option = |candidate: &Candidate| tag("li").child(words.line(&candidate.words));
+    let space = match variant.asking {
+        // Capitals would be mistaken for the names of replicas.
+        Asking::Choice => tag("ol").attr("type", "a").children(variant.candidates.iter().map(option)),
+        _ => tag("p").text(&variant.label).child(blank()).text(&variant.unit),
+    };
+    let hint =
+        if variant.asking == Asking::Choice { Some("Circle one letter.".into()) } else { slider_values(variant) };
+    tag("div")
+        .child(tag("h3").text(&format!("Question {number}")).child(tag("small").text(&format!(" · Sheet {sheet}"))))
+        .child(words.blocks(&variant.question))
+        .child(space.class("exam-space"))
+        .children(hint.map(|hint| tag("small").text(&hint)))
+}
+
+/// Stands in for a slider, whose answer is the best of its values and not of all numbers.
+pub fn slider_values(variant: &Variant) -> Option<String> {
+    let values = variant.candidates.iter().filter_map(|candidate| match candidate.answer {
+        Answer::Number(value) => Some(number::exact(value)),
+        Answer::Option(_) => None,
+    });
+    (variant.asking == Asking::Slider).then(|| format!("Choose from {}.", Vec::from_iter(values).join(", ")))
+}
+
+/// The right answer as the key has it: an option's letter, or a number with the range that counts.
+pub fn key_answer(exercise: &Exercise, seed: u64, variant: &Variant) -> Html {
+    let (right, words) = (variant.right.answer, variant.in_words(variant.right.answer));
+    let (answer, more) = match right {
+        Answer::Option(_) => {
+            let letter = variant.candidates.iter().zip('a'..).find(|(candidate, _)| candidate.answer == right);
+            (String::from_iter(letter.map(|(_, letter)| letter)), words)
+        }
+        Answer::Number(value) if variant.tolerance > 0.0 => {
+            (words, [value - variant.tolerance, value + variant.tolerance].map(number::shown).join(" to "))
+        }
+        Answer::Number(_) => (words, String::new()),
+    };
+    tag("li").child(to_variant(exercise, seed).text(&answer)).text(" ").child(tag("small").text(&more))
+}
+
+/// `sheets` has the `key_answer`s of each sheet.
+pub fn key(exam: &Exam, sheets: Vec<Vec<Html>>) -> Html {
+    let which = tag("p").class("kicker").text(&format!("Key · Exam {}", exam.code()));
+    let titles = exam.exercises.iter().map(|exercise| tag("li").text(&exercise.title));
+    let block = |(answers, sheet): (Vec<Html>, usize)| {
+        tag("section").child(tag("h3").text(&format!("Sheet {sheet}"))).child(tag("ol").children(answers))
+    };
+    let head = fragment().child(which).child(tag("h2").text(exam.heading())).child(tag("ol").children(titles));
+    div("exam-sheet").child(head).child(div("exam-key").children(sheets.into_iter().zip(1..).map(block)))
+}

@@ -1,0 +1,72 @@
+//! An exam's variants as files for a learning platform.
+
+pub mod moodle;
+pub mod qti;
+
+use super::Exam;
+use super::paper::slider_values;
+use crate::markup::{Html, Words, fragment, tag};
+use practice::{Asking, Variant};
+
+const MOST_VARIANTS: usize = 20;
+/// Each has a picture of about 80 kB, and platforms limit the size of an upload.
+const MOST_QUESTIONS: usize = 300;
+
+/// How many variants of each exercise a file gets.
+pub fn variants(exam: &Exam) -> usize {
+    exam.students.min(MOST_VARIANTS).min(MOST_QUESTIONS / exam.exercises.len().max(1))
+}
+
+pub struct Quiz {
+    pub title: String,
+    /// See `Exam::code`. It keeps the identifiers of two quizzes apart.
+    pub code: String,
+    pub groups: Vec<Group>,
+}
+
+/// The variants of one exercise, of which a student gets one.
+pub struct Group {
+    pub title: String,
+    pub items: Vec<Item>,
+}
+
+pub struct Item {
+    pub variant: Variant,
+    pub picture: Option<Picture>,
+}
+
+pub struct Picture {
+    pub png: Vec<u8>,
+    /// In CSS pixels.
+    pub width: u32,
+    pub description: String,
+}
+
+impl Item {
+    /// The question as HTML. `source` is where the platform finds the picture.
+    fn question(&self, source: &str) -> String {
+        let Variant { question, label, unit, asking, .. } = &self.variant;
+        let picture = self
+            .picture
+            .iter()
+            .map(|it| tag("img").attr("src", source).attr("alt", &it.description).attr("width", &it.width.to_string()));
+        let field = (*asking != Asking::Choice).then(|| format!("{label} ____ {unit} (type only the number)"));
+        let hints = field.into_iter().chain(slider_values(&self.variant)).map(|hint| fragment().text(hint.trim()));
+        let paragraphs = picture.chain(hints).map(|content| tag("p").child(content));
+        Words::default().blocks(question).children(paragraphs).written()
+    }
+}
+
+fn html(text: &str) -> String {
+    Words::default().blocks(text).written()
+}
+
+fn option_html(text: &str) -> String {
+    Words::default().line(text).written()
+}
+
+/// An XML file, without the characters that XML forbids.
+fn document(root: Html) -> String {
+    let is_forbidden = |letter| matches!(letter, '\0'..='\u{8}' | '\u{b}'..='\u{1f}' | '\u{fffe}' | '\u{ffff}');
+    ["<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n", &root.written().replace(is_forbidden, ""), "\n"].concat()
+}

@@ -1,0 +1,20 @@
+//! The picture beside a question that leaves the page.
+
+use super::Runnable;
+use draw::scene::Scene;
+use explainer::Player;
+use explainer::snapshots::Screen;
+use practice::Variant;
+
+pub struct Still {
+    pub scene: Scene,
+    pub run: Box<dyn Player>,
+}
+
+impl Still {
+    pub fn of(runnable: &Runnable, variant: &Variant, screen: Screen) -> Result<Option<Still>, String> {
+        let Some(before) = &variant.before else { return Ok(None) };
+        let mut run = before.open(runnable.entry).map_err(|fault| runnable.describe(fault))?;
+        Ok(Some(Still { scene: before.scene(&mut *run, screen), run }))
+    }
+}

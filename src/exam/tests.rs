@@ -1,0 +1,219 @@
+use super::hand_in::{HandIn, Reply, digest_of_runs};
+use super::marking::{Mark, Received, Row, Verdict, commonest_homework, score, sort_out};
+use super::name::Name;
+use super::quiz::{Group, Item, Picture, Quiz, moodle, qti};
+use super::seeds::{Deck, of_homework};
+use super::*;
+use practice::Answer;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Students have handed in such files, so this one never changes.
+const SAMPLE: &str = include_str!("../../tests/samples/hand-in-format-1.txt");
+
+const CHOICE: &str = "# Reads <b>& writes; =1/2
+- Exercise: 1
+- Draw: `n` 4..7
+- Run: `#/quorum?nodes={n}&n={n}&w=1&r={tried}&delay=worst&do=0:write(1,x);35ms:read(2,x)`
+- Until: 62ms
+
+> Which R meets a write to 1 of {n} <replicas>?
+
+1. One `1`
+   - One replica may have missed it.
+2. All `{n}`
+
+- Goal: `overlap holds`
+
+Only all of them do.
+";
+
+fn read(fragment: &str) -> Result<Exam, String> {
+    Exam::read(&link::parse(fragment).0, &practice::library::of("quorum").unwrap())
+}
+
+fn exam() -> Exam {
+    let mut exam = read("#/exam?exercise=quorum/smallest-read&seed=7").unwrap();
+    exam.exercises.push(practice::read(CHOICE).unwrap());
+    Exam { title: "Week  3 & 4: 100% + é#".into(), ..exam }
+}
+
+fn runnable(exercise: &Exercise) -> Runnable {
+    Runnable { exercise: exercise.clone(), entry: crate::explainers::find(&exercise.topic).unwrap() }
+}
+
+fn answered(exam: &Exam, name: &str, answers: [Option<Answer>; 2]) -> HandIn {
+    let name = Name::read(name).unwrap();
+    let reply = |(exercise, answer)| {
+        let variant = runnable(exercise).variant(of_homework(exam.seed, exercise, &name)).unwrap();
+        Reply { question: digest_of_runs(&variant), answer }
+    };
+    let replies = exam.exercises.iter().zip(answers).map(reply).collect();
+    HandIn { name, homework: exam.homework(), saved_s: 100, replies }
+}
+
+fn row(exam: &Exam, hand_in: &HandIn) -> Row {
+    let mark = |(exercise, reply)| Mark::of(exam.seed, &runnable(exercise), &hand_in.name, reply);
+    let marks = exam.exercises.iter().zip(&hand_in.replies).map(mark).collect();
+    Row { file: "file".into(), name: hand_in.name.clone(), marks }
+}
+
+#[test]
+fn an_exam_comes_back_from_its_address() {
+    let exam = Exam { students: 12, ..exam() };
+    assert_eq!(read(&exam.fragment(Page::Key)).as_ref(), Ok(&exam));
+    assert_eq!(Exam { title: "Other".into(), students: 1, ..exam.clone() }.code(), exam.code());
+    for (parts, why) in [("", "cut off"), ("seed=1&students=301", "1 to 300"), ("seed=1&show=keys", "show=keys")] {
+        assert!(read(&["#/exam?", parts].concat()).unwrap_err().contains(why), "{parts}");
+    }
+}
+
+#[test]
+fn a_name_gives_the_same_numbers_however_it_is_typed() {
+    let exam = exam();
+    let seed = |name| of_homework(exam.seed, &exam.exercises[0], &Name::read(name).unwrap());
+    assert_eq!(seed("Student Größe’s"), seed(" STUDENT\u{a0} GRÖSSE'S\u{200b}"));
+    assert_ne!(seed("Student 1"), seed("Student 2"));
+    assert!(Name::read(" \u{200b}-").is_err() && Name::read(&"x".repeat(81)).is_err());
+}
+
+#[test]
+fn sheets_repeat_no_numbers_while_there_are_new_ones() {
+    let choice = runnable(&practice::read(CHOICE).unwrap());
+    let mut deck = Deck::new(7, &choice.exercise);
+    for _round in 0..3 {
+        assert_eq!(BTreeSet::from_iter((0..4).map(|_| choice.variant(deck.deal()).unwrap().question)).len(), 4);
+    }
+}
+
+#[test]
+fn a_stored_hand_in_keeps_its_marks() {
+    let hand_in = HandIn::read(SAMPLE).unwrap();
+    let marks = row(&read(&link::write(&hand_in.homework)).unwrap(), &hand_in).marks;
+    assert_eq!(Vec::from_iter(marks.into_iter().map(|mark| mark.verdict)), [Verdict::Right, Verdict::Wrong]);
+}
+
+#[test]
+fn a_hand_in_is_read_whole_or_refused() {
+    let hand_in = answered(&exam(), "Student 7", [Some(Answer::Number(-1.0 / 3.0)), Some(Answer::Option(1))]);
+    let text = hand_in.write();
+    assert_eq!(HandIn::read(&text.replace('\n', " \r\n\r\n")), Ok(hand_in));
+    for (at, letter) in text.trim_end().char_indices() {
+        assert!(HandIn::read(&text[..at]).is_err(), "cut at {at}");
+        assert!(HandIn::read(&[&text[..at], &text[at + letter.len_utf8()..]].concat()).is_err(), "without {at}");
+    }
+    assert!(HandIn::read(&text.replace("format 1", "format 2")).unwrap_err().1.contains("newer"));
+}
+
+#[test]
+fn bad_files_are_named_and_the_others_count() {
+    let exam = exam();
+    let blank = |exam: &Exam, name| answered(exam, name, [None; 2]).write();
+    let later = HandIn { saved_s: 200, ..answered(&exam, "STUDENT 9", [None, Some(Answer::Option(1))]) };
+    let files = [
+        ("foreign", blank(&Exam { seed: 8, ..exam.clone() }, "Student 1")),
+        ("ten", blank(&exam, "Student 10")),
+        ("early", blank(&exam, "Student 9")),
+        ("later", later.write()),
+        ("renamed", blank(&exam, "Student 2").replace("Student 2", "Student 3")),
+    ];
+    let files = files.map(|(file, text)| Received::new(file, Some(&text)));
+    let (counting, problems) = sort_out(&exam, &files);
+    assert_eq!(Vec::from_iter(counting.iter().map(|(file, _)| *file)), ["later", "ten"]);
+    assert_eq!(Vec::from_iter(problems.iter().map(|problem| &problem.file)), ["foreign", "renamed", "early"]);
+    assert_eq!(commonest_homework(&files), Some(exam.homework()));
+}
+
+#[test]
+fn a_question_with_another_run_is_not_marked() {
+    let mut exam = exam();
+    let hand_in = answered(&exam, "Student 7", [None, Some(Answer::Option(1))]);
+    exam.exercises[1] = practice::read(&CHOICE.replace("Which R", "What R")).unwrap();
+    assert_eq!(score(&row(&exam, &hand_in).marks), (1, 2));
+    exam.exercises[1] = practice::read(&CHOICE.replace("w=1", "w=2")).unwrap();
+    let changed = row(&exam, &hand_in);
+    assert_eq!((score(&changed.marks), changed.problems().count()), ((0, 1), 1));
+}
+
+#[test]
+fn a_name_stays_text() {
+    let exam = exam();
+    let answers = [Some(Answer::Number(99.0)), Some(Answer::Option(1))];
+    let rows = ["=SUM(1,\"2\")", "007", "Student <b>"].map(|name| row(&exam, &answered(&exam, name, answers)));
+    let csv = table::csv(&exam, &rows, ",");
+    let expected = [r#""'=SUM(1,""2"")",1,2,0,1"#, r#""'007",1,2,0,1"#, r#""Student <b>",1,2,0,1"#];
+    assert_eq!(Vec::from_iter(csv.lines().skip(1)), expected);
+    assert!(csv.starts_with('\u{feff}') && !csv.contains(';'));
+    assert!(!table::by_student(&exam, &rows).written().contains("<b>"));
+}
+
+#[test]
+fn the_key_has_the_letter_that_the_right_option_has_on_the_sheet() {
+    let choice = runnable(&practice::read(CHOICE).unwrap());
+    let letters = BTreeSet::from_iter((0..12).map(|seed| {
+        let variant = choice.variant(seed).unwrap();
+        let sheet = paper::question(1, 1, &variant, None).written();
+        let letter = if sheet.contains("<li>All</li><li>One</li>") { ">a<" } else { ">b<" };
+        assert!(paper::key_answer(&choice.exercise, seed, &variant).written().contains(letter));
+        letter
+    }));
+    assert_eq!(letters.len(), 2);
+}
+
+/// A number whose answer is 40 ± 2, and a choice.
+fn quiz() -> Quiz {
+    let group = |exercise: &Exercise| {
+        let picture = Some(Picture { png: b"PNG".into(), width: 640, description: "\"Five\"".into() });
+        let items = vec![Item { variant: runnable(exercise).variant(1).unwrap(), picture }];
+        Group { title: exercise.title.clone(), items }
+    };
+    let mut groups = Vec::from_iter(exam().exercises.iter().map(group));
+    let number = &mut groups[0].items[0].variant;
+    (number.right.answer, number.tolerance) = (Answer::Number(40.0), 2.0);
+    number.mistakes = vec![(Answer::Number(20.0), "Half".into())];
+    Quiz { title: "A\u{1}/B".into(), code: "1".into(), groups }
+}
+
+/// The texts within each element of this name.
+fn texts(xml: &str, name: &str) -> Vec<String> {
+    let document = roxmltree::Document::parse(xml).unwrap();
+    let text = |node: roxmltree::Node| {
+        let texts = node.descendants().filter(|it| it.is_text()).filter_map(|it| it.text());
+        Vec::from_iter(node.attribute("fraction").into_iter().chain(texts)).join("|")
+    };
+    document.descendants().filter(|node| node.tag_name().name() == name).map(text).collect()
+}
+
+#[test]
+fn moodle_gets_categories_tolerances_remarks_and_pictures() {
+    let xml = moodle::write(&quiz());
+    assert_eq!(texts(&xml, "category")[1], "$course$/top/A∕B/02 Reads <b>& writes; =1∕2");
+    let mut answers = texts(&xml, "answer");
+    answers[2..].sort();
+    assert_eq!(answers, ["100|40|2", "0|20|<p>Half</p>|1", "0|One|<p>One replica may have missed it.</p>", "100|All"]);
+    assert_eq!(texts(&xml, "file"), ["UE5H"; 2]);
+    assert!(texts(&xml, "questiontext")[1].contains("&lt;replicas&gt;"));
+}
+
+fn unzipped(bytes: &[u8]) -> BTreeMap<String, String> {
+    let archive = rawzip::ZipArchive::from_slice(bytes).unwrap();
+    let (mut entries, mut files) = (archive.entries(), BTreeMap::new());
+    while let Some(entry) = entries.next_entry().unwrap() {
+        let packed = archive.get_entry(entry.wayfinder()).unwrap();
+        let bytes = miniz_oxide::inflate::decompress_to_vec(packed.data()).unwrap();
+        let text = std::io::read_to_string(packed.verifying_reader(&bytes[..])).unwrap();
+        files.insert(entry.file_path().try_normalize().unwrap().as_ref().to_string(), text);
+    }
+    files
+}
+
+#[test]
+fn canvas_gets_groups_ranges_and_the_files_that_the_manifest_names() {
+    let mut files = unzipped(&qti::write(&quiz()).unwrap());
+    let manifest = files.remove("imsmanifest.xml").unwrap();
+    assert_eq!((texts(&manifest, "file").len(), files.len()), (4, 4));
+    assert!(files.keys().all(|path| manifest.contains(path)));
+    let xml = &files["exam_1/exam_1.xml"];
+    assert!(files.keys().filter(|path| path.ends_with(".png")).all(|path| xml.contains(path)));
+    assert_eq!(texts(xml, "selection_number"), ["1"; 2]);
+    assert_eq!(texts(xml, "respcondition"), ["", "40|38|42|100", "", "1", "2|100"]);
+}

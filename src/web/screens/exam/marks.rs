@@ -1,0 +1,86 @@
+//! The marks of the files that a teacher has dropped.
+
+use super::job::{Job, Show, computed};
+use super::{NO_PROOF, anchor, back_to, head, save};
+use crate::exam::marking::{Mark, Problem, Row, score, sort_out};
+use crate::exam::{Exam, Page, table};
+use crate::web::dom::hosting::{self, Reload};
+use crate::web::dom::signal::State;
+use crate::web::dom::ui::{El, built, button, div, el, p};
+use crate::web::state::arrival::go_and;
+use crate::web::state::homework::RECEIVED;
+use crate::web::tools::authoring::dropping::file_button;
+use explainer::words::count;
+
+const PRIVACY: &str = "The files stay in this tab, until you reload or close it.";
+const LEGEND: &str = "✓ right, ✗ wrong, – not answered, ? not marked. Each cell opens that student’s question.";
+
+pub fn page(exam: Exam) -> Vec<El> {
+    let head = head("Marks", exam.heading()).child(div("exam-row").child(back_to(&exam)));
+    if RECEIVED.with_borrow(Vec::is_empty) {
+        let words = [p("Drop your class’s files here.").class("exam-lead"), el("small").text(PRIVACY)];
+        return vec![head, div("exam-drop").child(words).child(file_button("Choose the files"))];
+    }
+    hosting::before_reload(|| Reload::WouldLoseData);
+    let total = RECEIVED.with_borrow(|files| sort_out(&exam, files).0.len()) * exam.exercises.len();
+    vec![div("exam-results").child([head, computed(exam, total, |job| Box::pin(mark_all(job)))])]
+}
+
+async fn mark_all(job: Job) -> Result<Show, String> {
+    let files = RECEIVED.with_borrow(Vec::clone);
+    let ((counting, mut problems), mut rows) = (sort_out(&job.exam, &files), Vec::new());
+    for (file, hand_in) in counting {
+        let mut row = Row { file: file.into(), name: hand_in.name.clone(), marks: Vec::new() };
+        for (runnable, reply) in job.runnables.iter().zip(&hand_in.replies) {
+            job.step().await?;
+            row.marks.push(Mark::of(job.exam.seed, runnable, &hand_in.name, reply));
+        }
+        problems.extend(row.problems());
+        rows.push(row);
+    }
+    Ok(Box::new(move || results(&job.exam, &rows, &problems)))
+}
+
+fn results(exam: &Exam, rows: &[Row], problems: &[Problem]) -> Vec<El> {
+    let part = |title: &str| el("section").child(el("h2").class("kicker exam-rule").text(title));
+    let mut all = vec![summary(exam, rows)];
+    if !problems.is_empty() {
+        all.push(part("Not counted").child(el("ul").class("exam-problems bare").child(problems.iter().map(problem))));
+    }
+    if !rows.is_empty() {
+        let students = div("exam-scroll").child(built(table::by_student(exam, rows)));
+        all.push(part("By question").child(built(table::by_question(exam, rows))));
+        all.push(part("By student").child([el("small").text(LEGEND), students]));
+    }
+    all.push(el("section").child(el("small").text(&[NO_PROOF, " ", PRIVACY].concat())));
+    all
+}
+
+fn problem(problem: &Problem) -> El {
+    let other = problem.other_homework.clone().map(|link| anchor("Mark that one", &Page::Marks.fragment(link)));
+    el("li").child(el("bdi").text(&problem.file)).text(&format!(": {}. ", problem.why)).child(other)
+}
+
+fn summary(exam: &Exam, rows: &[Row]) -> El {
+    let (right, marked) = score(rows.iter().flat_map(|row| &row.marks));
+    let title = match (100 * right + marked / 2).checked_div(marked) {
+        Some(percent) => format!("{}, {percent}% right", count(rows.len(), "student")),
+        None => "Nothing to mark".into(),
+    };
+    let status = State::new(String::new());
+    let offer = |label: &str, separator: &str| {
+        let (title, csv) = (exam.heading().to_string(), table::csv(exam, rows, separator));
+        button(label, move || _ = status.set(save(&title, "-marks.csv", "text/csv", csv.as_bytes())))
+    };
+    let files = [offer("Save as CSV", ",").class("primary"), offer("CSV with semicolons", ";")];
+    let here = exam.fragment(Page::Marks);
+    let forget = button("Forget these files", move || {
+        RECEIVED.take();
+        go_and(&here, None);
+    });
+    div("exam-card")
+        .child(el("h2").text(&title))
+        .child((!rows.is_empty()).then(|| div("exam-row").child(files)))
+        .child(div("exam-row").child([file_button("Add files"), forget.class("linkish")]))
+        .child(p("").attr("role", "status").text(move || status.get()))
+}

@@ -1,0 +1,92 @@
+//! Where dropped exercises and hand-ins lead.
+
+use super::files::refuse;
+use crate::exam::hand_in::HandIn;
+use crate::exam::marking::{MOST_FILES, Received, commonest_homework};
+use crate::exam::{Page, code_of, no_explainer};
+use crate::web::dom::notice::{announce, dismiss};
+use crate::web::dom::{browser, hosting};
+use crate::web::loading::topics;
+use crate::web::state::arrival::go_and;
+use crate::web::state::homework::{self, RECEIVED};
+use link::Link;
+use practice::Exercise;
+use practice::address::{self, EXAM, HOMEWORK, PRACTICE};
+
+fn here() -> Link {
+    link::parse(&browser::fragment()).0
+}
+
+pub fn is_exam_open() -> bool {
+    [EXAM, HOMEWORK].contains(&here().slug.as_str())
+}
+
+/// Whether the open page takes every file as a hand-in.
+pub fn is_marking() -> bool {
+    let here = here();
+    here.slug == EXAM && Page::of(&here) == Page::Marks
+}
+
+/// Each file is `(name, text)`. The exercises join the open exam, or else are asked.
+pub async fn open_exercises(files: Vec<(String, String)>) {
+    let mut exercises = Vec::new();
+    for (name, text) in files {
+        match tried(&text).await {
+            Ok(exercise) => exercises.push(exercise),
+            Err(why) => return refuse(&name, &why),
+        }
+    }
+    dismiss();
+    let (mut here, practice) = (here(), address::with_exercises(PRACTICE, &exercises));
+    if here.slug != EXAM {
+        return go_and(&link::write(&practice), None);
+    }
+    here.parts.extend(practice.parts);
+    go_and(&Page::Choice.fragment(here), None);
+}
+
+/// Reads an exercise and draws a variant, which shows the mistakes in its formulas and runs.
+async fn tried(text: &str) -> Result<Exercise, String> {
+    let with_line = |(line, why)| format!("line {line}: {why}");
+    let exercise = practice::read(text).map_err(with_line)?;
+    let Ok(entry) = topics::find(&exercise.topic).ok_or_else(|| no_explainer(&exercise))?.load_whole().await else {
+        return Err(hosting::recover().await.trim_end_matches('.').into());
+    };
+    exercise.variant(entry, 1).map_err(with_line)?;
+    Ok(exercise)
+}
+
+pub fn open_hand_ins(files: Vec<Received>) {
+    dismiss();
+    let here = here();
+    let code = code_of(&here);
+    match &files[..] {
+        [Received { file, content: Ok(work) }] if here.slug == HOMEWORK => resume(file, work),
+        _ if is_marking() || here.slug == EXAM && files.iter().any(|file| file.is_for(&code)) => mark(here, files),
+        [Received { file, content: Err(why) }] => refuse(file, why),
+        _ => mark(commonest_homework(&files).unwrap_or_default(), files),
+    }
+}
+
+fn mark(homework: Link, files: Vec<Received>) {
+    let (mut all, code, is_adding) = (RECEIVED.with_borrow(Vec::clone), code_of(&homework), is_marking());
+    all.retain(|earlier| (is_adding || earlier.is_for(&code)) && !files.contains(earlier));
+    all.extend(files);
+    if all.len() > MOST_FILES {
+        return announce(&format!("A table holds at most {MOST_FILES} files. Save it, then forget its files."));
+    }
+    RECEIVED.set(all);
+    go_and(&Page::Marks.fragment(homework), None);
+}
+
+/// A student goes on with the answers in their file, unless this browser has later ones.
+fn resume(file: &str, work: &HandIn) {
+    let is_later = |kept: &HandIn| kept.saved_s > work.saved_s && kept.answered() > 0 && kept.replies != work.replies;
+    if homework::stored(&work.code(), &work.name).is_some_and(|kept| is_later(&kept)) {
+        return refuse(file, "this browser has later answers for that name. Erase them to go on with the file");
+    }
+    match homework::store(work) {
+        true => go_and(&link::write(&Link { slug: HOMEWORK.into(), ..work.homework.clone() }), None),
+        false => refuse(file, "this browser lets the page store nothing, so it cannot take these answers"),
+    }
+}

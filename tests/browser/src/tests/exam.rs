@@ -1,0 +1,71 @@
+//! Exams on paper and as homework.
+
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+use super::export::{KEEP, kept};
+use super::own_lessons::drop_files;
+use crate::page::{Page, equal};
+
+crate::tests::tests![homework_is_answered_and_marked, the_key_fits_the_sheets];
+
+const FOREIGN: &str = include_str!("../../../samples/hand-in-format-1.txt");
+const OWN: &str = include_str!("../../../samples/exercise-format-1.md");
+
+/// Works out the smallest read quorum from the N and W in each of these questions.
+fn solved(page: &Page, questions: &str) -> Result<Vec<u64>> {
+    let script = "return [...document.querySelectorAll(arguments[0])]
+        .map(question => question.textContent.match(/\\d+/g)).map(([n, w]) => n - w + 1)";
+    Ok(serde_json::from_value(page.run(script, &[json!(questions)])?)?)
+}
+
+fn begin(page: &Page, name: &str) -> Result<()> {
+    page.wait_for(".exam-name")?;
+    page.run("document.querySelector('.exam-name input').value = arguments[0]", &[json!(name)])?;
+    page.press(".exam-name", "Begin")?;
+    page.wait_for(".exam-hand-in")
+}
+
+fn homework_is_answered_and_marked(page: &mut Page) -> Result<()> {
+    page.before_load(KEEP);
+    page.open("#/homework?exercise=quorum/smallest-read&seed=1")?;
+    begin(page, "=<B>  E\u{301}")?;
+    page.type_into(".exam-task input", &solved(page, ".exercise-asks")?[0].to_string())?;
+    page.wait_text(".exam-hand-in", "1 of 1 answered")?;
+    equal("verdicts", page.count("[data-verdict]")?, 0)?;
+    page.reload()?;
+    page.wait_text(".exam-hand-in", "1 of 1 answered")?;
+    page.press("main", "Use another name")?;
+    begin(page, "=<b> é")?;
+    page.press(".exam-hand-in", "Save the file to hand in")?;
+    let file = String::from_utf8(kept(page, 0)?.2)?;
+
+    page.follow("#/exam?exercise=quorum/smallest-read&seed=1")?;
+    page.wait_for(".exam-choice")?;
+    drop_files(page, &[("cut.txt", &file[..file.len() - 20]), ("good.txt", &file), ("other.txt", FOREIGN)])?;
+    page.wait_text(".exam-marks tbody th", "=<b> é")?;
+    page.wait_text(".exam-problems", "cut.txt: the file is cut off")?;
+    page.wait_text(".exam-problems", "other.txt: “Student 7” has answered another homework")?;
+    page.press(".exam-card", "Save as CSV")?;
+    let csv = String::from_utf8(kept(page, 1)?.2)?;
+    ensure!(csv.ends_with("\"'=<b> é\",1,1,1\r\n"), "{csv}");
+    page.assert_clean()
+}
+
+fn the_key_fits_the_sheets(page: &mut Page) -> Result<()> {
+    page.before_load(KEEP);
+    page.open("#/exam?exercise=quorum/smallest-read&students=3&seed=1")?;
+    drop_files(page, &[("own.md", OWN)])?;
+    page.wait_text(".exam-card h2", "2 questions")?;
+    page.press(".exam-card", "Moodle XML")?;
+    equal("PNG files", String::from_utf8(kept(page, 0)?.2)?.matches(">iVBORw0KGgo").count(), 3)?;
+    page.press(".exam-card", "Print the sheets")?;
+    page.wait_for(".exam-sheet")?;
+    let answers = solved(page, ".exam-question h3 + p")?;
+    equal("questions", answers.len(), 6)?;
+    page.click(".exam-head [href*='show=key']")?;
+    page.wait_for(".exam-key")?;
+    let key = page.eval("[...document.querySelectorAll('.exam-key a')].map(answer => +answer.textContent)")?;
+    equal("the key", key, json!(answers))?;
+    page.assert_clean()
+}
