@@ -159,6 +159,8 @@ fn a_step_that_ends_before_its_solution_works_is_told_a_later_end() {
     };
     let said = faults(LESSON);
     assert!(said.contains("before the solution meets the task’s goal"), "{said}");
+    let without_earlier_read = faults(&LESSON.replace("50ms:read(2,x);", ""));
+    assert!(without_earlier_read.contains("set Until to"), "{without_earlier_read}");
     let (_, later) = said.split_once("set Until to ").expect(&said);
     let followed = LESSON.replace("136ms", later).replace("`overlap`", "`overlap`, `strong`, `linearizable`");
     assert_eq!(faults(&followed), "");

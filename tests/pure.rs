@@ -3,6 +3,7 @@
 mod articles;
 mod demonstrations;
 mod doors;
+mod exercises;
 mod frames;
 mod front;
 mod fuzz;

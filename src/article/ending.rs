@@ -9,16 +9,20 @@ use explainer::lesson::{IN_PRACTICE, RECAP, glossary, timing};
 use explainer::prose::blocks::{Block, blocks};
 use explainer::prose::{Piece, pieces};
 use explainer::{AGREES_WITH, Entry, Lesson, Registration};
+use practice::address::{PRACTICE, with_topics};
 use std::collections::BTreeSet;
 
 /// The band that closes the main way: its recap, and the deeper chapters.
 pub fn of_main_way(topic: &Registration) -> Html {
     let (entry, slug, outline) = (topic.entry, topic.entry.meta.slug, outline(topic.entry));
     let [_, next] = neighbours(&all_topics(), listed(topic));
-    let onward = div("ways-out").children([
-        link(&address::article(next.slug)).class("go-on next-topic").text("Next: ").text(next.title).child(icon(ARROW)),
-        link(&["#/", slug].concat()).text("Explore the whole simulator ›"),
-    ]);
+    let next = link(&address::article(next.slug)).text("Next: ").text(next.title);
+    let onward = match test_yourself(slug) {
+        Some(test) => div("ways-out")
+            .children([test.class("go-on needs-program").child(icon(ARROW)), next.class("next-topic").text(" ›")]),
+        None => div("ways-out").child(next.class("go-on next-topic").child(icon(ARROW))),
+    };
+    let onward = onward.child(link(&["#/", slug].concat()).text("Explore the whole simulator ›"));
     let summary = div("summary").children(recap(slug, outline.main)).child(onward);
     tag("section")
         .class("band")
@@ -27,7 +31,13 @@ pub fn of_main_way(topic: &Registration) -> Html {
         .children(cards(entry, outline.deeper.iter()))
 }
 
-/// The same for a deeper chapter, which offers the others.
+/// The way to a topic's exercises, if it has any.
+pub fn test_yourself(topic: &str) -> Option<Html> {
+    let has_exercises = practice::library::of(topic).is_ok_and(|all| !all.is_empty());
+    has_exercises.then(|| link(&with_topics(PRACTICE, &[topic])).text("Test yourself"))
+}
+
+/// The band of a deeper chapter, which offers the others.
 pub fn of_chapter(entry: &Entry, lesson: &Lesson) -> Html {
     let slug = entry.meta.slug;
     let back = link(&address::on_page(slug, ENDING)).class("go-on").text("Back to ").text(entry.meta.title);

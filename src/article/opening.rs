@@ -1,5 +1,6 @@
 //! An article's first screen: the answer in short, beside a picture with one thing to press.
 
+use super::ending::test_yourself;
 use super::section::{frame, play_button};
 use super::{Pictures, outline, step_id};
 use crate::markup::controls::control;
@@ -58,5 +59,8 @@ fn way_in(entry: &Entry) -> Option<Html> {
     let minutes = count(timing::main_way_minutes(outline, entry.meta.pace) as usize, "minute");
     let length =
         tag("p").class("in-all").child(tag("b").text(&minutes)).text(" ").text(&count(outline.main.len(), "chapter"));
-    Some(div("start-reading").child(start.child(icon(DOWN))).child(length))
+    let test = test_yourself(entry.meta.slug);
+    let test =
+        test.map(|way| tag("p").class("know-it needs-program").text("Know this already? ").child(way.text(" ›")));
+    Some(div("start-reading").child(start.child(icon(DOWN))).child(length).children(test))
 }

@@ -7,8 +7,10 @@ use crate::explainers::TOPICS;
 use crate::learning::{LessonRef, course};
 use crate::markup::address;
 use explainer::lesson::{Outline, glossary};
+use explainer::words::count;
 use explainer::{Kind, Lesson, prose};
 use link::Link;
+use practice::address::{EXAM, PRACTICE, REVISE, with_topics};
 use std::collections::BTreeSet;
 use std::io;
 
@@ -55,7 +57,41 @@ pub fn write() -> io::Result<String> {
         }
     }
     file.extend(courses::read(&courses::write()?).iter().flat_map(|all| &all.ours).map(course_record));
-    Ok(file)
+    Ok(file + &practice_records()?)
+}
+
+/// The pages of practice, revision and exams, and the round of each topic that has exercises.
+fn practice_records() -> io::Result<String> {
+    const QUIZ: &str = "quiz, practice, practise, exercises, test yourself, questions";
+    const PAGES: [(&str, &str, &str, &str); 3] = [
+        (PRACTICE, "Practice", "Questions with new numbers each time", QUIZ),
+        (
+            REVISE,
+            "Revise",
+            "What to remember, as a page or as cards",
+            "revision, cheat sheet, flashcards, anki, spaced repetition",
+        ),
+        (
+            EXAM,
+            "Exams and homework",
+            "For teachers: other numbers for each student",
+            "exam, homework, worksheet, quiz, moodle, canvas, qti",
+        ),
+    ];
+    let mut records = String::new();
+    for ((page, title, about, terms), pictured) in PAGES.into_iter().zip(TOPICS) {
+        let (link, names) = (["#/", page].concat(), phrases(title, terms));
+        records += &record(&[&link, title, about, pictured.entry.meta.slug, "", &names, "", "", ""]);
+    }
+    for meta in TOPICS.iter().map(|topic| topic.entry.meta) {
+        let exercises = practice::library::of(meta.slug)?.len();
+        if exercises > 0 {
+            let (link, title) = (with_topics(PRACTICE, &[meta.slug]), format!("Test yourself: {}", meta.title));
+            let (about, words) = (count(exercises, "question"), unique_stems(&[meta.title, meta.slug]));
+            records += &record(&[&link, &title, &about, meta.slug, "", &phrases("", QUIZ), "", &words, ""]);
+        }
+    }
+    Ok(records)
 }
 
 fn course_record(ours: &courses::OurCourse) -> String {

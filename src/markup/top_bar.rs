@@ -3,7 +3,7 @@
 use super::{Html, address, button, div, icon, link, tag};
 use explainer::listing::Shelf;
 
-const LENS: &str = "M10 3a7 7 0 1 0 .1 0M15 15l6 6";
+pub const LENS: &str = "M10 3a7 7 0 1 0 .1 0M15 15l6 6";
 pub const CHEVRON: &str = "M6 9l6 6 6-6";
 const DOTS: &str = "M4 12a1 1 0 1 0 0-.1M11 12a1 1 0 1 0 0-.1M18 12a1 1 0 1 0 0-.1";
 
@@ -48,6 +48,10 @@ pub fn logo() -> Html {
     link("index.html").class("mark").label("Moving Parts").child(sign).child(tag("span").text("Moving Parts"))
 }
 
+pub fn to_practice() -> Html {
+    link(&["#/", practice::address::PRACTICE].concat()).text("Practice")
+}
+
 /// `widgets::search` makes it work.
 pub fn search_field() -> Html {
     let input = tag("input")
@@ -78,7 +82,10 @@ pub fn top_bar(all: &[Topic], here: Topic, depth: Depth, read: &str) -> Html {
     let menu = |class, label, sign| {
         tag("details").class(class).child(tag("summary").label(label).child(icon(sign))).child(div("menu-list"))
     };
-    let tools = tag("nav").class("bar-tools").label("This explainer").child(all_topics().class("hide"));
+    let tools = tag("nav")
+        .class("bar-tools")
+        .label("This explainer")
+        .children([all_topics().class("hide"), to_practice().class("hide needs-program")]);
     let tools = tools.children((depth == Depth::Steps).then(|| button("to-present hide").text("Present"))).children([
         button("to-share hide").text("Share"),
         menu("menu search-menu", "Search", LENS),

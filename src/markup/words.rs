@@ -58,7 +58,10 @@ impl Words<'_> {
                     .child(link(site).attr("target", "_blank").attr("rel", "noopener noreferrer nofollow").text(words)),
                 // These two are no buttons, because reader modes remove those with their words.
                 Piece::About(words, thing) => line.child(
-                    tag("span").class(&["about ", self.colour(thing)].concat()).attr("data-thing", thing).text(words),
+                    tag("span")
+                        .class(&["about ", self.colour(thing)].concat())
+                        .attr("data-thing", thing)
+                        .text(&keep_formulas(words)),
                 ),
                 Piece::Term(words, name) => line.child(tag("span").class("term").attr("data-term", name).text(words)),
                 Piece::Begin(stress) => {

@@ -2,6 +2,7 @@
 //! its picture.
 
 use super::fact::{Evidence, evidence};
+use super::lesson::Input;
 use super::{
     Check, Entry, Lesson, Parts, Picture, Player, Predict, Readout, Step, Study, Verdict, View, grouped, prose,
 };
@@ -194,7 +195,14 @@ fn solution(step: &Step, schema: &[crate::Knob]) -> String {
             let knob = schema.iter().find(|knob| knob.key == key)?;
             Some(format!("{}: {}", knob.label, knob.show(knob.read(value).ok()?)))
         }
-        None => step.controls.iter().find(|control| control.target == *change).map(|it| prose::plain(&it.label, &[])),
+        None => step.controls.iter().find_map(|control| {
+            let label = prose::plain(&control.label, &[]);
+            let Ok(Input::Stops(stops)) = control.input(schema) else {
+                return (control.target == *change).then_some(label);
+            };
+            let position = (0..=stops.last()).find(|position| stops.action(*position) == *change)?;
+            Some(format!("{label}: {}", stops.label(position)))
+        }),
     };
     Vec::from_iter(task.solution.iter().map(|change| in_words(change).unwrap_or_else(|| change.clone())))
         .join("; then ")

@@ -173,6 +173,9 @@ impl Names for Numbers {
                 decimal::parse(text).ok_or_else(|| format!("“{name}” stands for words, not for a number"))
             }
             (None, Some(readout)) => Ok(readout.value.unwrap_or(f64::NAN)),
+            (None, None) if self.drawn.is_empty() && self.readouts.is_empty() => {
+                Err(format!("no earlier line draws “{name}”"))
+            }
             (None, None) => {
                 let known = self.drawn.iter().map(|(name, _)| &**name).chain(self.readouts.iter().map(|it| it.key));
                 let hint = if name.contains('-') { " (a minus needs spaces around it)" } else { "" };

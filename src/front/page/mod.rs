@@ -14,7 +14,7 @@ use crate::article::Pictures;
 use crate::explainers::{TOPICS, find};
 use crate::learning::progress::Progress;
 use crate::markup::address::{self, ALL_TOPICS, CHECKED, FRONT};
-use crate::markup::top_bar::{logo, search_field, skip_link};
+use crate::markup::top_bar::{logo, search_field, skip_link, to_practice};
 use crate::markup::{Html, button, div, icon, link, main_of, tag, thumbnail, written_page};
 use draw::scene::Scene;
 use explainer::words::count;
@@ -68,6 +68,7 @@ fn header(page: &str) -> Html {
     let links = [
         section_link(page, ALL_TOPICS).text(&format!("All {} topics", TOPICS.len())),
         section_link(page, COURSES).text("Courses"),
+        to_practice().class("needs-program"),
         link("#/design").class("needs-program").text("Build a design"),
         section_link(page, TEACHERS).text("For teachers"),
     ];

@@ -9,7 +9,7 @@ mod topic_page;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame, site, ui, written};
 use crate::web::loading::topics;
-use crate::web::screens::{article, front};
+use crate::web::screens::{self, article, front};
 use crate::web::state::{arrival, explored};
 use crate::web::tools::authoring::dropping;
 use crate::web::{loading, worker};
@@ -22,6 +22,7 @@ use gloo_events::EventListener;
 use leptos::prelude::*;
 use link::frame::Kind;
 use link::{Complaint, Link};
+use practice::address::{EXAM, HOMEWORK, PRACTICE, REVISE};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -87,7 +88,7 @@ enum Loaded {
 }
 
 /// The page for a link. If it is an explainer's, `open_page` gets its state.
-fn screen(mut link: Link, mut bad: Vec<Complaint>, open_page: Rc<Cell<Option<PageState>>>) -> Vec<ui::El> {
+fn screen(mut link: Link, bad: Vec<Complaint>, open_page: Rc<Cell<Option<PageState>>>) -> Vec<ui::El> {
     let own_text = own::take_text(&mut link);
     // The link of a teacher's own lesson need not name an explainer, because its steps do.
     let has_explainer = topics::find(&link.slug).is_some() || own_text.is_some() && link.slug.is_empty();
@@ -98,13 +99,14 @@ fn screen(mut link: Link, mut bad: Vec<Complaint>, open_page: Rc<Cell<Option<Pag
         return vec![ui::div("note inside").attr("role", "alert").text(&text.concat())];
     }
     if !has_explainer {
-        if link.slug == course::SLUG {
-            return front::course_screen(link, bad);
-        }
-        if !link.slug.is_empty() {
-            bad = vec![Complaint::new(link::shorten(&link.slug), link::NO_SUCH_SUBJECT)];
-        }
-        return front::screen(FRONT, bad);
+        return match link.slug.as_str() {
+            PRACTICE => screens::practice::screen(link, bad),
+            REVISE => screens::revise::screen(link, bad),
+            EXAM | HOMEWORK => screens::exam::screen(link, bad),
+            course::SLUG => front::course_screen(link, bad),
+            "" => front::screen(FRONT, bad),
+            unknown => front::screen(FRONT, vec![Complaint::new(link::shorten(unknown), link::NO_SUCH_SUBJECT)]),
+        };
     }
     let percent = State::new(None);
     let load =

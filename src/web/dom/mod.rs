@@ -2,6 +2,7 @@
 
 pub mod browser;
 pub mod frame;
+pub mod host;
 pub mod hosting;
 pub mod notice;
 pub mod observers;

@@ -55,3 +55,14 @@ pub fn in_window(element: &El, margin: &str, turned: Rc<dyn Fn(bool)>) {
         keep_observer(move || observer.disconnect(), seen);
     }
 }
+
+/// Calls `resized` with an element's width and height in pixels, after the first layout and after each change.
+pub fn on_resize(element: &El, resized: impl Fn(i32, i32) + 'static) {
+    let Some(element) = element.cast::<web_sys::HtmlElement>() else { return };
+    let watched = element.clone();
+    let closure = Closure::<dyn Fn()>::new(move || resized(watched.offset_width(), watched.offset_height()));
+    if let Ok(observer) = web_sys::ResizeObserver::new(closure.as_ref().unchecked_ref()) {
+        observer.observe(&element);
+        keep_observer(move || observer.disconnect(), closure);
+    }
+}

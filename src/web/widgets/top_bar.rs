@@ -2,9 +2,9 @@
 
 use super::search;
 use crate::markup::address;
-use crate::markup::top_bar::Topic;
+use crate::markup::top_bar::{Topic, to_practice};
 use crate::web::dom::signal::State;
-use crate::web::dom::ui::{El, body, el, keep, key_of, target_of};
+use crate::web::dom::ui::{El, body, built, el, keep, key_of, target_of};
 use crate::web::dom::{browser, site};
 use crate::web::loading::topics::{CARDS, Card};
 use gloo_events::EventListener;
@@ -20,7 +20,10 @@ pub fn all_topics() -> Vec<Topic> {
 /// Binds a bar of `markup::top_bar`, and puts `more` into its last menu.
 pub fn bind(bar: &El, more: Vec<El>) {
     let offline = el("a").attr("href", &address::on_front_page(address::OFFLINE)).text("Keep offline");
-    bar.find(".more-menu .menu-list").child(more).child((!site::is_single_file()).then_some(offline));
+    bar.find(".more-menu .menu-list")
+        .child(more)
+        .child(built(to_practice()))
+        .child((!site::is_single_file()).then_some(offline));
     let is_searching = State::new(false);
     bar.find(".search-menu").on("toggle", move |event| {
         is_searching.set(target_of(&event, "[open]").exists());

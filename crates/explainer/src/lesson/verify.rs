@@ -106,13 +106,19 @@ fn can_move(step: &DraftStep, player: &mut dyn Player, change: &str) -> bool {
 }
 
 /// A right solution misses its goal if the step ends before its effect.
-fn why_unsolved(task: &Task, solved: &dyn Player) -> String {
+fn fault_of_early_end(task: &Task, solved: &dyn Player) -> Option<String> {
+    if task.is_solved(solved) {
+        return None;
+    }
     let (mut later, _) = solved.open_beside(&solved.link());
     later.seek(later.settled().max(solved.now()));
-    if task.is_solved(&*later) {
+    task.is_solved(&*later).then(|| {
         let (ends, rests) = (time::with_unit(solved.now()), time::with_unit(later.now()));
-        return format!("the step ends at {ends}, before the solution meets the task’s goal; set Until to {rests}");
-    }
+        format!("the step ends at {ends}, before the solution meets the task’s goal; set Until to {rests}")
+    })
+}
+
+fn why_unsolved(task: &Task, solved: &dyn Player) -> String {
     let is_missed = |text: &&String| !Condition::read(text).is_ok_and(|condition| condition.is_met(solved));
     let missed = task.goal.iter().find(is_missed).map(|text| link::shorten(text)).unwrap_or_default();
     format!("the solution does not meet the task’s goal “{missed}”; change one of them")
@@ -203,6 +209,10 @@ impl StepRun {
             Ok(attempt) => (self.entry.open)(&attempt.link_at(attempt.until)).0,
             Err(why) => return vec![format!("in the solution, {why}")],
         };
+        // This comes first, because the goal may name a figure that has no value yet.
+        if let Some(fault) = fault_of_early_end(task, &*solved) {
+            return vec![fault];
+        }
         let mut all = Vec::from_iter(task.goal.iter().filter_map(|text| fault_of_condition(&*solved, text)));
         if all.is_empty() && !task.is_solved(&*solved) {
             all.push(why_unsolved(task, &*solved));

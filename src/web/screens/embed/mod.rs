@@ -5,7 +5,7 @@ pub mod optional;
 
 use crate::web::dom::browser::{field, object};
 use crate::web::dom::frame::{self, shows};
-use crate::web::dom::ui::{El, div, effect, el, keep, key};
+use crate::web::dom::ui::{El, div, effect, el, key};
 use crate::web::dom::{browser, hosting, site};
 use crate::web::loading::topics;
 use crate::web::widgets::calculator;
@@ -14,12 +14,11 @@ use crate::web::widgets::charts;
 use crate::web::widgets::panels;
 use optional::Part;
 
-use crate::web::dom::observers::keep_observer;
+use crate::web::dom::host::{self, send_event};
 use crate::web::state::{PageState, Place};
 use crate::web::tools::dialogs;
 use crate::web::widgets::keys;
 use explainer::Verdict;
-use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
 use leptos::prelude::*;
@@ -29,7 +28,7 @@ use sim::{Micros, SECOND};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::{HtmlElement, MessageEvent, ResizeObserver, Window};
+use web_sys::Window;
 
 pub fn figure(page: PageState) -> Vec<El> {
     let Some(meta) = page.with_untracked(0, |player| player.meta()) else { return Vec::new() };
@@ -49,10 +48,10 @@ pub fn figure(page: PageState) -> Vec<El> {
     if frame::autoplay() && !browser::reduced_motion() {
         page.play();
     }
-    if let Some(host) = host() {
+    if let Some(host) = host::window() {
         send_event(&host, "ready", state_detail(page));
         exchange_messages(page, host.clone());
-        measure(page, &main, host);
+        host::report_height(&main, host, move || page.paint());
     }
     vec![panels::notes(page), main, dialogs::dialogs(page)]
 }
@@ -96,23 +95,6 @@ fn watch_run(page: PageState) {
     page.with_settings(0, |_| ());
     page.with_events(0, |_| ());
     let _ = (page.lesson.place.get(), page.comparison.on.get(), page.clock.playing.get());
-}
-
-/// The window that contains this frame.
-fn host() -> Option<Window> {
-    let window = web_sys::window()?;
-    let parent = window.parent().ok()??;
-    (JsValue::from(&parent) != JsValue::from(&window)).then_some(parent)
-}
-
-/// Posts a message to the host page at any origin. This is safe, because the host could compute all of the content from
-/// the embed's URL.
-fn post(host: &Window, message: &JsValue) {
-    let _ = host.post_message(message, "*");
-}
-
-fn send_event(host: &Window, event: &str, detail: JsValue) {
-    post(host, &object(&[("movingParts", 1.into()), ("event", event.into()), ("detail", detail)]));
 }
 
 fn seconds(at: u64) -> JsValue {
@@ -160,34 +142,9 @@ fn state_detail(page: PageState) -> JsValue {
 }
 
 fn exchange_messages(page: PageState, host: Window) {
-    if let Some(window) = web_sys::window() {
-        let sender = host.clone();
-        let queue = Rc::new(RequestQueue { page, pending: RefCell::default(), applied: Cell::new(0.0) });
-        let inbox = Rc::new(Inbox { queue, host: host.clone(), held_back: RefCell::default() });
-        keep(EventListener::new(&window, "message", move |event| {
-            let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
-            // Sibling frames are not heard. A saved figure's own script may speak for its host.
-            let source = event.source().map(JsValue::from);
-            if source
-                .is_some_and(|source| source == JsValue::from(&sender) || source == JsValue::from(js_sys::global()))
-            {
-                inbox.receive(event.data());
-            }
-        }));
-        let click_host = host.clone();
-        keep(EventListener::new(&window, "click", move |_| {
-            if !browser::is_typing() {
-                send_event(&click_host, "click", JsValue::UNDEFINED);
-            }
-        }));
-        let host = host.clone();
-        keep(EventListener::new(&window, "keydown", move |event| {
-            let key = event.dyn_ref::<web_sys::KeyboardEvent>().map(|event| event.key());
-            if key.as_deref() == Some("Escape") && !browser::is_typing() {
-                send_event(&host, "release", JsValue::UNDEFINED);
-            }
-        }));
-    }
+    let queue = Rc::new(RequestQueue { page, pending: RefCell::default(), applied: Cell::new(0.0) });
+    let inbox = Rc::new(Inbox { queue, host: host.clone(), held_back: RefCell::default() });
+    host::listen(&host, move |message| inbox.receive(message));
     let last_state = Cell::new(None::<u64>);
     let at_step = Cell::new(step(page));
     let known = RefCell::new(Vec::<&'static str>::new());
@@ -256,9 +213,6 @@ impl Inbox {
 /// Handles a message from the host. Messages of an unknown form are ignored.
 fn handle_message(queue: &Rc<RequestQueue>, host: &Window, data: &JsValue) {
     let get = |name: &str| field(data, name);
-    if get("movingParts").as_f64() != Some(1.0) {
-        return;
-    }
     let page = queue.page;
     let to = get("to");
     let call = get("call").as_string().unwrap_or_default();
@@ -282,13 +236,9 @@ fn handle_message(queue: &Rc<RequestQueue>, host: &Window, data: &JsValue) {
             (_, Some("back")) => queue.push(Request::Turn(false)),
             _ => {}
         },
-        "state" => {
-            let head = [("movingParts", 1.into()), ("event", "state".into()), ("number", get("number"))];
-            post(host, &object(&[&head[..], &[("detail", state_detail(page))]].concat()));
-        }
+        "state" => host::send_state(host, data, state_detail(page)),
         "look" => {
-            let part = |name: &str| link::encode(get(name).as_string().unwrap_or_default().trim_start_matches('#'));
-            frame::set_look(&format!("theme={}&accent={}", part("theme"), part("accent")));
+            host::take_look(data);
             page.refresh();
         }
         _ => {}
@@ -378,37 +328,5 @@ impl PendingRequest {
         if (first..=last).contains(&to) && step != Some(to) {
             (self.step, self.at) = (Some(to), None);
         }
-    }
-}
-
-/// Reports the embed's height to the host page, in our own message format and in the AMP, Embedly and LTI formats. If
-/// the host has fixed the height, repaints the pictures to fit instead.
-fn measure(page: PageState, main: &El, host: Window) {
-    let Some(element) = main.cast::<HtmlElement>() else { return };
-    let watched = element.clone();
-    let last_height = Cell::new(0);
-    // Embedly hosts identify the iframe by its original URL. It is saved here, because the URL changes with the run.
-    let here = JsValue::from_str(&browser::here());
-    let resized = Closure::<dyn Fn()>::new(move || {
-        let height = watched.offset_height();
-        if height < 1 || last_height.replace(height) == height {
-            return;
-        }
-        if frame::fit() {
-            // Defers painting, which could change the height during the resize observer's callback.
-            return browser::after_ms(0, move || page.paint());
-        }
-        let number = JsValue::from_f64(f64::from(height));
-        send_event(&host, "height", number.clone());
-        post(&host, &object(&[("sentinel", "amp".into()), ("type", "embed-size".into()), ("height", number.clone())]));
-        let embedly = object(&[("src", here.clone()), ("context", "iframe.resize".into()), ("height", number.clone())]);
-        post(&host, &embedly);
-        // Embedly also expects its message as JSON text.
-        post(&host, &js_sys::JSON::stringify(&embedly).map_or(JsValue::NULL, JsValue::from));
-        post(&host, &object(&[("subject", "lti.frameResize".into()), ("height", number)]));
-    });
-    if let Ok(observer) = ResizeObserver::new(resized.as_ref().unchecked_ref()) {
-        observer.observe(&element);
-        keep_observer(move || observer.disconnect(), resized);
     }
 }

@@ -9,6 +9,7 @@ mod deploys;
 mod designs;
 mod embed;
 mod errors;
+mod exam;
 mod export;
 mod faces;
 mod fields;
@@ -28,7 +29,9 @@ mod pastes;
 mod pictures;
 mod places;
 mod played;
+mod practice;
 mod quorum;
+mod revise;
 mod ring;
 mod saved;
 mod smoke;
@@ -109,6 +112,7 @@ pub fn all() -> impl Iterator<Item = Test> {
         played::tests,
         told::tests,
         article::tests,
+        practice::tests,
         touching::tests,
         own_question::tests,
         kits::tests,
@@ -126,11 +130,13 @@ pub fn all() -> impl Iterator<Item = Test> {
         lessons::tests,
         own_lessons::tests,
         courses::tests,
+        revise::tests,
         class::tests,
         cache::tests,
         kafka::tests,
         embed::tests,
         front::tests,
+        exam::tests,
         export::tests,
         store::tests,
         calculator::tests,

@@ -109,6 +109,8 @@ fn everything_can_be_kept_and_removed(page: &mut Page) -> Result<()> {
     page.goto(&home)?;
     super::front::search_finds(page, "thundering herd", "The cache stampede")?;
     show_some(page, &home)?;
+    page.goto(&format!("{home}{}", super::practice::VARIANT))?;
+    page.wait_for(".exercise-frame svg")?;
     page.goto(&format!("{home}#/courses"))?;
     page.press("keep-offline", "Remove")?;
     page.wait_text("keep-offline", " MB to download")?;

@@ -22,6 +22,7 @@ crate::tests::tests![
     forms,
     an_own_lesson_and_a_course,
     an_article_and_a_task,
+    practice_revision_and_an_exam,
 ];
 
 /// A JavaScript expression for a list of faults in the current layout.
@@ -324,5 +325,18 @@ fn forms(page: &mut Page) -> Result<()> {
         page.wait_for(".bench-rows button")?;
         checks.look(page, link)?;
     }
+    checks.end(page)
+}
+
+fn practice_revision_and_an_exam(page: &mut Page) -> Result<()> {
+    let mut checks = Checks::new(page)?;
+    for link in ["#/revise?topics=quorum", "#/exam?topics=quorum", super::practice::VARIANT] {
+        page.open(link)?;
+        page.wait_for("main h1")?;
+        checks.look(page, link)?;
+    }
+    page.type_into(".exercise-field input", "3\n")?;
+    page.wait_for(".exercise-stage canvas[width]")?;
+    checks.look(page, "a wrong answer")?;
     checks.end(page)
 }

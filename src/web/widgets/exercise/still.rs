@@ -1,0 +1,65 @@
+//! The picture beside an open question. It is no live run, whose tooltips and handles would give the answer away.
+
+use super::input::Input;
+use crate::markup::drawing;
+use crate::web::dom::observers::on_resize;
+use crate::web::dom::signal::State;
+use crate::web::dom::ui::{El, built, div, key, p};
+use draw::scene::Scene;
+use explainer::snapshots::Screen;
+use practice::{Answer, Variant};
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Event, MouseEvent};
+
+/// A press may miss a thing by this many pixels.
+const GRACE: f32 = 12.0;
+
+pub fn still(input: &Input) -> Option<El> {
+    let (input, question) = (input.clone(), &input.shown.question);
+    let run = question.variant.before.clone()?;
+    let player = RefCell::new(run.open(question.entry).ok()?);
+    let (frame, size) = (div("exercise-frame"), State::new((0, 0)));
+    on_resize(&frame, move |width, height| {
+        size.set((width, height));
+    });
+    let draw = move || {
+        let ((width, height), mut player) = (size.get_untracked(), player.borrow_mut());
+        if width == 0 || height == 0 {
+            return Vec::new();
+        }
+        let scene = run.scene(&mut **player, Screen { width: width as f32, height: height as f32, ..Screen::ARTICLE });
+        vec![with_pointing(built(drawing(&scene, &player.describe())), scene, input.clone())]
+    };
+    let hint = if question.variant.is_pointed_at() { "Point at your answer in the picture." } else { "" };
+    Some(div("contents").child(p(hint).class("exercise-head")).child(frame.live(move || key(&size.get()), draw)))
+}
+
+fn with_pointing(picture: El, scene: Scene, input: Input) -> El {
+    let (shown, drawn, hovered) = (input.shown.clone(), picture.clone(), picture.clone());
+    let pointed = Rc::new(move |event: &Event| {
+        let (event, edges) = (event.dyn_ref::<MouseEvent>()?, drawn.node()?.get_bounding_client_rect());
+        let (x, y) = (f64::from(event.client_x()) - edges.left(), f64::from(event.client_y()) - edges.top());
+        answer_at(shown.variant(), &scene, x as f32, y as f32)
+    });
+    let under_pointer = pointed.clone();
+    picture.on("pointermove", move |event| hovered.set_flag("data-points", under_pointer(&event).is_some())).on(
+        "click",
+        move |event| {
+            if let Some(answer) = pointed(&event) {
+                input.give(Some(answer));
+            }
+        },
+    )
+}
+
+/// The nearest option. Things that are none may lie over it.
+fn answer_at(variant: &Variant, scene: &Scene, x: f32, y: f32) -> Option<Answer> {
+    let near = scene.hits().map(|(shape, hit)| (shape.distance(x, y).max(0.0), hit)).filter(|(far, _)| *far <= GRACE);
+    let options = near.filter_map(|(far, hit)| {
+        let thing = hit.subject?.word();
+        Some((far, variant.candidates.iter().find(|candidate| candidate.thing() == Some(&thing))?.answer))
+    });
+    options.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, answer)| answer)
+}
