@@ -61,6 +61,7 @@ enum Extra {
     Generation,
     ShareNote,
     NewcomerNote,
+    HideNote,
 }
 
 impl Drawing for World {
@@ -83,6 +84,7 @@ impl Drawing for World {
         Part { key: "generation", label: "Generation or epoch" },
         Part::for_steps("share"),
         Part::for_steps("newcomer"),
+        Part::for_steps("hide-note"),
     ];
     const FIRST_PARTS: &'static [&'static str] = &["producers", "offsets", "lag", "coordinator"];
 
