@@ -88,7 +88,9 @@ fn seen_texts(exercise: &Exercise, variant: &Variant, entry: &Entry) -> Result<V
     for screen in Screen::OPENING {
         let scene = before.scene(&mut *player, screen);
         let is_drawn = |thing: &str| scene.hits().any(|(_, hit)| hit.subject.is_some_and(|it| it.word() == thing));
-        if let Some(thing) = variant.candidates.iter().filter_map(|it| it.thing()).find(|thing| !is_drawn(thing)) {
+        if let Some((_, thing)) =
+            variant.candidates.iter().filter_map(|it| it.thing()).find(|(_, thing)| !is_drawn(thing))
+        {
             return Err(exercise.question.fault(format!("“{thing}” cannot be pointed at on {}", screen.name)));
         }
         texts.extend(scene.shapes().filter_map(|shape| match shape {

@@ -54,10 +54,10 @@ pub struct Candidate {
 }
 
 impl Candidate {
-    /// The thing in the picture that stands for this option, such as `server-2`.
-    pub fn thing(&self) -> Option<&str> {
+    /// The name and the id of the thing in the picture that stands for this option: “Willow”, `server-2`.
+    pub fn thing(&self) -> Option<(&str, &str)> {
         pieces(&self.words).into_iter().find_map(|piece| match piece {
-            Piece::About(_, thing) => Some(thing),
+            Piece::About(name, thing) => Some((name, thing)),
             _ => None,
         })
     }

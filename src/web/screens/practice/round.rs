@@ -46,7 +46,9 @@ pub fn show(link: &Link, round: Round, ours: &'static [Exercise]) -> Vec<El> {
         move || match round.get_untracked().current() {
             Some(turn) => turn::question(asked(round, turn.clone())),
             None => {
-                storage::ask_to_persist(|| {});
+                if !round.get_untracked().first_tries().is_empty() {
+                    storage::ask_to_persist(|| {});
+                }
                 vec![overview::end(&round.get_untracked(), ours)]
             }
         },

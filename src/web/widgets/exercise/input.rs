@@ -154,13 +154,13 @@ impl Input {
 
 fn verdict(variant: &Variant, given: Option<Answer>) -> Vec<El> {
     let right = variant.in_words(variant.right.answer);
-    let (word, lead) = match given {
-        Some(answer) if !variant.accepts(answer) => ("Not quite. ", "The answer is "),
+    let lead = if variant.tolerance > 0.0 { "The run gives " } else { "The answer is " };
+    let word = match given {
+        Some(answer) if !variant.accepts(answer) => "Not quite. ",
         Some(answer) if variant.in_words(answer) == right => return vec![el("strong").text("Right.")],
-        Some(_) => ("Right. ", "The run gives "),
-        None => ("", "The answer is "),
+        Some(_) => "Right. ",
+        None => "",
     };
-    // The right option has a tick, so only a screen reader needs its words again.
-    let answer = el("span").class(if variant.asking == Asking::Choice { "heard" } else { "" });
-    vec![el("strong").text(word), answer.text(lead).child(el("b").text(right.trim_end_matches('.'))).text(".")]
+    let right = if variant.asking == Asking::Choice { ["“", &right, "”"].concat() } else { right };
+    vec![el("strong").text(word), el("span").text(lead).child(el("b").text(&right)).text(".")]
 }

@@ -5,9 +5,9 @@ use crate::markup::drawing;
 use crate::web::dom::observers::on_resize;
 use crate::web::dom::signal::State;
 use crate::web::dom::ui::{El, built, div, key, p};
-use draw::scene::Scene;
+use draw::scene::{Scene, Shape};
 use explainer::snapshots::Screen;
-use practice::{Answer, Variant};
+use practice::{Answer, Candidate, Variant};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -54,12 +54,19 @@ fn with_pointing(picture: El, scene: Scene, input: Input) -> El {
     )
 }
 
-/// The nearest option. Things that are none may lie over it.
+/// The option whose thing, or whose name, is nearest. Other things may lie over it.
 fn answer_at(variant: &Variant, scene: &Scene, x: f32, y: f32) -> Option<Answer> {
-    let near = scene.hits().map(|(shape, hit)| (shape.distance(x, y).max(0.0), hit)).filter(|(far, _)| *far <= GRACE);
-    let options = near.filter_map(|(far, hit)| {
-        let thing = hit.subject?.word();
-        Some((far, variant.candidates.iter().find(|candidate| candidate.thing() == Some(&thing))?.answer))
-    });
-    options.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, answer)| answer)
+    let distance = |candidate: &Candidate| {
+        let (name, thing) = candidate.thing()?;
+        let parts = scene.hits().filter(|(_, hit)| hit.subject.is_some_and(|subject| subject.word() == thing));
+        let labels = scene.shapes().filter(|shape| matches!(shape, Shape::Text { text, .. } if text == name));
+        let nearest = parts.map(|(shape, _)| shape).chain(labels).map(|shape| shape.distance(x, y)).reduce(f32::min)?;
+        (nearest <= GRACE).then_some((nearest, candidate.answer))
+    };
+    variant
+        .candidates
+        .iter()
+        .filter_map(distance)
+        .min_by(|one, other| one.0.total_cmp(&other.0))
+        .map(|(_, answer)| answer)
 }

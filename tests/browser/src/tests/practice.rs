@@ -85,6 +85,7 @@ fn an_exercise_in_another_page(page: &mut Page) -> Result<()> {
     ensure!(state(page, "moving-parts")?["link"].as_str().is_some_and(|link| link.ends_with("seed=2")));
     page.wait_until("parseInt(document.querySelector('moving-parts').style.height) > 460")?;
     page.frame(Some("moving-parts"))?;
+    page.click(FIELD)?;
     page.type_into(FIELD, "2+2\n")?;
     page.wait_text(VERDICT, "Right.")?;
     page.wait_for(".exercise-stage canvas[width]")?;
