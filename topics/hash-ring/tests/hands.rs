@@ -8,7 +8,10 @@ use std::rc::Rc;
 const SHOP: &str = "names=shop&servers=3&vnodes=2&keys=24";
 
 fn view() -> View {
-    View { parts: Parts::ALL, ..View::sized(880.0, 600.0) }
+    View {
+        parts: Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
+        ..View::sized(880.0, 600.0)
+    }
 }
 
 /// The middle of the topmost thing with this name. Of a server's points, that is the last one clockwise.
@@ -67,7 +70,10 @@ fn says(scene: &Scene, words: &str) -> bool {
 #[test]
 fn the_counts_under_a_ring_follow_a_drag() {
     let player = &mut *open("names=shop&servers=4&vnodes=1&keys=24");
-    let phone = View { parts: Parts::ALL, ..View::sized(390.0, 360.0) };
+    let phone = View {
+        parts: Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
+        ..View::sized(390.0, 360.0)
+    };
     let scene = player.scene(&phone);
     assert!(says(&scene, "Hazel: 5"));
     let (left, top, right, bottom) = scene.hits().find(|(_, hit)| hit.label.starts_with("Linden")).unwrap().0.bounds();

@@ -199,7 +199,7 @@ fn every_layout_is_drawn_at_every_size() {
                 player.seek(at);
                 for width in (120..1_500).step_by(230) {
                     for height in [90.0, 300.0, 900.0] {
-                        for parts in [Parts::NONE, Parts::ALL] {
+                        for parts in [Parts::NONE, Parts::ALL.with_buttons(player.parts())] {
                             let scene = player.scene(&View { parts, ..View::sized(width as f32, height) });
                             let finite = |shape: &Shape| {
                                 let (x0, y0, x1, y1) = shape.bounds();

@@ -268,7 +268,10 @@ fn a_hidden_time_is_not_in_the_picture() {
         session.seek(at);
         let view = View {
             follow: session.follow(),
-            parts: explainer::Parts::ALL.with(picture::ALL, false).with(picture::HUMAN, false),
+            parts: explainer::Parts::ALL
+                .with_buttons(<crate::Registered as explainer::Drawing>::PARTS)
+                .with(picture::ALL, false)
+                .with(picture::HUMAN, false),
             ..View::sized(802.0, 586.0)
         };
         let scene = session.scene(&view);

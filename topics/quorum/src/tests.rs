@@ -77,7 +77,7 @@ proptest! {
         player.seek(player.now() + then);
         let all = player.followable();
         for (width, height) in SIZES {
-            for (focus, parts) in [(None, Parts::ALL), (all.get(usize::from(pick) % all.len()).copied(), Parts::NONE)] {
+            for (focus, parts) in [(None, Parts::ALL.with_buttons(player.parts())), (all.get(usize::from(pick) % all.len()).copied(), Parts::NONE)] {
                 let view = View { focus, parts, ..View::sized(width, height) };
                 let scene = player.scene(&view);
                 prop_assert!(scene.width <= width.max(300.0) && scene.height <= height);

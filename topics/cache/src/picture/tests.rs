@@ -73,7 +73,10 @@ fn faults(world: &World, what: &str) -> Vec<String> {
     for (width, height, text) in sizes {
         for focus in [None, Some(client(0)), Some(key(0)), Some(DB)] {
             let view = View { focus, text, ..View::sized(width, height) };
-            let complete = View { parts: Parts::ALL, ..view.clone() };
+            let complete = View {
+                parts: Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
+                ..view.clone()
+            };
             let stage = world.scene(world.now, &view, &mut ());
             let whole = world.scene(world.now, &complete, &mut ());
             let strip = timeline::KeyTimeline.draw(world, world.now, &view).expect("always");

@@ -84,7 +84,10 @@ fn agrees(world: &World, request: &Request, at: u64) {
 }
 
 fn texts(world: &World, at: u64) -> Vec<String> {
-    let view = View { parts: Parts::ALL, ..View::sized(815.0, 560.0) };
+    let view = View {
+        parts: Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
+        ..View::sized(815.0, 560.0)
+    };
     let scene = world.scene(at, &view, &mut ());
     let text = |shape: &draw::scene::Shape| match shape {
         draw::scene::Shape::Text { text, .. } => Some(text.clone()),

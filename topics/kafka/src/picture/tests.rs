@@ -95,9 +95,11 @@ fn everything_is_in_its_frame_and_apart() {
             for until in [4.0, 5.1] {
                 let world = world(&settings, &[(5.0, Action::Crash(1))][..usize::from(until > 5.0)], until);
                 for (width, height) in SIZES {
-                    for (focus, parts) in
-                        [(None, Parts::NONE), (Some(consumer(0)), Parts::ALL), (Some(partition(0)), Parts::NONE)]
-                    {
+                    for (focus, parts) in [
+                        (None, Parts::NONE),
+                        (Some(consumer(0)), Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS)),
+                        (Some(partition(0)), Parts::NONE),
+                    ] {
                         let view = View { focus, parts, ..View::sized(width, height) };
                         let scene = world.scene(world.now, &view, &mut ());
                         assert_eq!((scene.width, scene.height), (width, height));
@@ -254,7 +256,7 @@ fn an_empty_group_has_a_picture_at_any_size() {
         for at in [0, 5 * SECOND] {
             run.advance(at);
             for (width, height) in SIZES.into_iter().chain((3..16).map(|i| (i as f32 * 100.0 + 15.0, 384.0))) {
-                for parts in [Parts::NONE, Parts::ALL] {
+                for parts in [Parts::NONE, Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS)] {
                     let view = View { parts, ..View::sized(width, height) };
                     inside(&run.scene(at, &view, &mut ()), &what);
                     let gutters = Some(Gutters { left: 122.0, right: 78.0 });
