@@ -53,15 +53,15 @@ impl<'a> Page<'a> {
         let surroundings = Surroundings::default();
         let session = driver.session(surroundings)?;
         let page = Page { driver, session, server, shared, dist: dist.into(), surroundings, logs: RefCell::default() };
-        page.forget_origin()?;
+        page.forget_origin(&page.server)?;
         page.size(1280, 800)?;
         Ok(page)
     }
 
     /// Removes what an earlier test with the same port may have stored in the browser.
-    fn forget_origin(&self) -> Result<()> {
+    pub fn forget_origin(&self, server: &Server) -> Result<()> {
         if self.browser() == Browser::Chromium {
-            let origin = json!({ "origin": self.server.origin(), "storageTypes": "all" });
+            let origin = json!({ "origin": server.origin(), "storageTypes": "all" });
             self.session.cdp("Storage.clearDataForOrigin", origin)?;
             self.session.cdp("Network.clearBrowserCache", json!({}))?;
         }
@@ -75,7 +75,7 @@ impl<'a> Page<'a> {
     /// Serves the app under a sub-path from now on, as many hosts do.
     pub fn mount(&mut self, prefix: &str) -> Result<()> {
         self.server = server::serve(&self.dist, prefix, 0, &self.shared)?;
-        self.forget_origin()
+        self.forget_origin(&self.server)
     }
 
     /// Serves `dist` from a new server. The old server stops, so that nothing answers at its address any more.

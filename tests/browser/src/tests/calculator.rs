@@ -146,7 +146,7 @@ fn presets_replace_and_own_lines_come_back(page: &mut Page) -> Result<()> {
     )?;
     page.wait_until(&format!("!document.querySelector('{FIELD}').value.includes('mine')"))?;
     page.wait_text(".pad-head", "Put my own lines back")?;
-    page.run("[...document.querySelectorAll('.pad-under button')].at(-1).click()", &[])?;
+    page.run("[...document.querySelectorAll('.pad-head button')].at(-1).click()", &[])?;
     page.wait_until(&format!("document.querySelector('{FIELD}').value === 'mine = 6 × 7'"))?;
     page.assert_clean()
 }

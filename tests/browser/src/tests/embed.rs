@@ -57,6 +57,8 @@ impl Host {
         fs::write(folder.join("index.html"), html)?;
         fs::write(folder.join("favicon.ico"), "")?;
         let server = Server::start(Site::new(&folder), 0).context("could not start the host's server")?;
+        // An earlier test’s service worker on this port would answer in place of the host.
+        page.forget_origin(&server)?;
         Ok(Host { server, folder })
     }
 
