@@ -123,6 +123,8 @@
   // The app calls this function when it has crashed. The reader sees a report and can reload the page.
   /** @param {string} report */
   function crashed(report) {
+    // The first report has the cause: a panic is followed by a trap.
+    if (document.querySelector("body > .crash")) return;
     over = true;
     var body = document.body;
     while (body.firstChild) body.removeChild(body.firstChild);
@@ -133,7 +135,8 @@
       into.appendChild(element);
       return element;
     };
-    var box = make("main", "", body);
+    // Not a `main`, which would get the layout of the screen that was open.
+    var box = make("div", "", body);
     box.className = "crash";
     box.setAttribute("role", "alert");
     make("h1", "Something in this page broke", box);
@@ -163,6 +166,12 @@
       area.select();
       if (navigator.clipboard) navigator.clipboard.writeText(area.value).then(function () { copy.textContent = "Copied"; }, function () {});
     };
+  }
+
+  // A trap ends the program without a panic, for example when memory runs out.
+  /** @param {unknown} error */
+  function reportTrap(error) {
+    if (error instanceof WebAssembly.RuntimeError) crashed(error + "\n" + error.stack);
   }
 
   /** @param {string} text */
@@ -230,6 +239,8 @@
   window.addEventListener("error", function (event) {
     if (event.error && event.error.name === "SyntaxError") failed(tooOld, event.message);
   });
+  window.addEventListener("error", function (event) { reportTrap(event.error); });
+  window.addEventListener("unhandledrejection", function (event) { reportTrap(event.reason); });
   if (inside) return;
   script.type = "module";
   script.src = /** @type {HTMLLinkElement} */ (document.getElementById("start")).href;

@@ -28,6 +28,7 @@ crate::tests::tests![
     // theme while the page is open.
     follows_the_reader_s_theme on [Chromium, Firefox],
     a_panic_has_a_message_and_a_report,
+    a_trap_has_a_message_and_a_report,
 ];
 
 /// 1,000 keys on five servers, paused. A link that only names the explainer plays the shop.
@@ -418,7 +419,8 @@ fn a_panic_has_a_message_and_a_report(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?do=2s:add&t=3")?;
     page.wait_for(".stage canvas[width]")?;
     page.run("document.querySelector('meta[name=repository]').content = 'https://example.org/parts'", &[])?;
-    page.run("try { window.movingParts.panic() } catch (ended) {}", &[])?;
+    page.run("setTimeout(window.movingParts.panic)", &[])?;
+    page.wait_for(".crash")?;
     equal("where reports go", page.attribute(".crash a", "href")?, Some("https://example.org/parts/issues".into()))?;
     page.wait_text(".crash", "Something in this page broke")?;
     let report = page.eval("document.querySelector('.crash textarea').value")?;
@@ -426,4 +428,21 @@ fn a_panic_has_a_message_and_a_report(page: &mut Page) -> Result<()> {
     ensure!(report.contains("started from the console") && report.contains("do=2s:add"), "{report}");
     page.click(".crash .primary")?;
     page.wait_caption("cache-6 joins.")
+}
+
+fn a_trap_has_a_message_and_a_report(page: &mut Page) -> Result<()> {
+    // A module whose start function is the instruction `unreachable`.
+    let module = json!(b"\0asm\x01\0\0\0\x01\x04\x01\x60\0\0\x03\x02\x01\0\x08\x01\0\x0a\x05\x01\x03\0\0\x0b");
+    page.before_load(&format!(
+        "const trap = () => new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array({module})));
+        window.traps = {{ inTimer: () => setTimeout(trap), inPromise: () => setTimeout(async () => trap()) }};"
+    ));
+    for way in ["inTimer", "inPromise"] {
+        page.open("#/hash-ring?t=3")?;
+        page.wait_for(".stage canvas[width]")?;
+        page.run(&format!("window.traps.{way}()"), &[])?;
+        page.wait_until("/RuntimeError: unreachable/i.test(document.querySelector('.crash textarea')?.value)")?;
+        equal("the report's left edge", page.rect(".crash textarea")?[0], page.rect(".crash h1")?[0])?;
+    }
+    Ok(())
 }
