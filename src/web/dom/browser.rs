@@ -177,10 +177,15 @@ pub fn exists(selector: &str) -> bool {
     first(selector).is_some()
 }
 
+/// The element with the keyboard focus, if it is within one that matches the selector. In WebKit, `:focus` would not
+/// find it while the window is not active.
+pub fn focused_within(selector: &str) -> Option<Element> {
+    window()?.document()?.active_element().filter(|active| matches!(active.closest(selector), Ok(Some(_))))
+}
+
 /// Moves the keyboard focus to the element `to` if the focused element is within `from`. Both are selectors.
 pub fn move_focus(from: &str, to: &str) {
-    let active = window().and_then(|window| window.document()).and_then(|document| document.active_element());
-    if active.is_some_and(|active| matches!(active.closest(from), Ok(Some(_)))) {
+    if focused_within(from).is_some() {
         focus(to);
     }
 }

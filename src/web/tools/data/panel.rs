@@ -212,7 +212,7 @@ fn outcome(page: PageState, panel: DataPanel) -> El {
         if watched.is_answered() {
             // The form, which had the focus, is hidden now.
             browser::after_ms(0, || {
-                if !browser::exists(".outcome :focus") {
+                if browser::focused_within(".outcome *").is_none() {
                     browser::focus(".found h3");
                 }
             });

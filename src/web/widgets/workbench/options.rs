@@ -71,7 +71,8 @@ pub fn options(page: PageState, board: State<Board>) -> El {
 
 fn sheet(page: PageState, board: State<Board>) -> El {
     // The focus returns to the form's button that has opened the options.
-    let opener = State::new(format!("[data-key='{}']", body().find(".side :focus").read("data-key")));
+    let opener_key = browser::focused_within(".side").and_then(|button| button.get_attribute("data-key"));
+    let opener = State::new(format!("[data-key='{}']", opener_key.unwrap_or_default()));
     let close = move || {
         let opener = opener.get_untracked();
         browser::move_focus(".board-options", if browser::exists(&opener) { &opener } else { ".board-bar" });
