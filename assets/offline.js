@@ -34,10 +34,12 @@ async function offer(registration) {
   note.setAttribute("role", "status");
   make("span", "A new version is available.", note);
   make("button", "Update now", note).onclick = () => {
+    const { waiting } = registration;
     // Another tab may have taken the new version in the meantime.
-    if (!registration.waiting) return location.reload();
-    navigator.serviceWorker.addEventListener("controllerchange", () => location.reload(), { once: true });
-    registration.waiting.postMessage("take");
+    if (!waiting) return location.reload();
+    // While the worker is still activating, WebKit would download the page although it is stored.
+    waiting.addEventListener("statechange", () => { if (waiting.state !== "activating") location.reload(); });
+    waiting.postMessage("take");
   };
   make("button", "Later", note).onclick = () => {
     place.remove();
