@@ -13,6 +13,10 @@ use crate::toolchain;
 const SCRIPT: &str = "recorder/record.py";
 /// The folder with the Python modules that several recorders import.
 const SHARED_MODULES: &str = "recorders";
+/// The topics whose recorders take `--link`.
+const RUNS_LINKS: [&str; 2] = ["kafka", "quorum"];
+/// The file among the answers to which `laws::comparison` writes both outcomes of each script.
+const TABLES: &str = "comparison.txt";
 
 #[derive(clap::Args)]
 pub struct Truth {
@@ -24,6 +28,9 @@ pub struct Truth {
     /// If the model agrees, keep these answers as the sample that every test run replays
     #[clap(long)]
     store: bool,
+    /// Run only this simulation, and print our outcome beside the real one (kafka and quorum)
+    #[clap(long, conflicts_with_all = ["seed", "store"])]
+    link: Option<String>,
 }
 
 impl Truth {
@@ -32,9 +39,13 @@ impl Truth {
         if !known.contains(&self.topic) {
             bail!("“{}” is no topic with a recorder; choose one of: {}", self.topic, known.join(", "));
         }
+        if self.link.is_some() && !RUNS_LINKS.contains(&self.topic.as_str()) {
+            bail!("the recorder of {} cannot run a link; --link is for {}", self.topic, RUNS_LINKS.join(" and "));
+        }
         let folder = Path::new("topics").join(&self.topic);
         let work = toolchain::metadata().target_directory.as_std_path().join("truth").join(&self.topic);
-        let (answers, cache) = (work.join(format!("seed-{}", self.seed)), work.join("cache"));
+        let answers = work.join(if self.link.is_some() { "link".into() } else { format!("seed-{}", self.seed) });
+        let cache = work.join("cache");
         if answers.exists() {
             fs::remove_dir_all(&answers)?;
         }
@@ -44,19 +55,27 @@ impl Truth {
         let mut recorder = Command::new(python(&folder.join("recorder/requirements.txt"), &work.join("python"))?);
         recorder.env("PYTHONPATH", SHARED_MODULES);
         recorder.arg("-B").arg(folder.join(SCRIPT)).args(["--seed", &self.seed.to_string()]);
+        recorder.args(self.link.iter().map(|link| format!("--link={}", fragment(link))));
         run(recorder.arg("--out").arg(&answers).arg("--cache").arg(&cache))?;
         let recorded = read_tree(&answers)?;
         ensure!(!recorded.is_empty(), "the recorder has written no answers to {}", answers.display());
 
         let tests = || {
             let mut cargo = Command::new("cargo");
-            cargo.args(["test", "--quiet", "--package", &self.topic, "recorded", "--", "--nocapture"]);
+            cargo.args(["test", "--quiet", "--lib", "--package", &self.topic, "recorded", "--", "--nocapture"]);
             // With one thread, a test would inherit what the one before it has read.
             cargo.arg("--test-threads=2");
             cargo
         };
         let replay = tests().env("RECORDED_ANSWERS", &answers).stderr(Stdio::inherit()).output()?;
         let printed = String::from_utf8_lossy(&replay.stdout);
+        if self.link.is_some() {
+            let tables = fs::read_to_string(answers.join(TABLES));
+            print!("\n{}", tables.with_context(|| format!("{printed}\nno test has compared the outcomes"))?);
+            ensure!(replay.status.success(), "the model and the real system differ in the rows marked ≠");
+            println!("The model agrees with the real system");
+            return Ok(());
+        }
         ensure!(replay.status.success(), "{printed}\na test failed with the answers in {}", answers.display());
         println!("{}", counts_by_origin(&printed)?);
         println!("The model agrees with the answers in {}", answers.display());
@@ -71,6 +90,11 @@ impl Truth {
         }
         Ok(())
     }
+}
+
+/// The link in a URL that was copied from the browser.
+fn fragment(url: &str) -> &str {
+    url.find('#').map_or(url, |start| &url[start..]).trim()
 }
 
 /// Sorts the counts that `laws::agreement` has printed. Only new answers say anything about inputs that nobody has seen.

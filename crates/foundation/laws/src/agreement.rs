@@ -38,7 +38,7 @@ fn origin_of_count() -> &'static str {
 }
 
 /// The folder with the answers that `cargo xtask truth` has just recorded.
-fn new_recording() -> Option<PathBuf> {
+pub(crate) fn new_recording() -> Option<PathBuf> {
     std::env::var_os("RECORDED_ANSWERS").map(PathBuf::from)
 }
 

@@ -1,6 +1,7 @@
 //! The invariant tests that every topic must pass. A topic's `tests/main.rs` calls `suite!` to define them.
 
 pub mod agreement;
+pub mod comparison;
 pub mod article;
 pub mod bad_inputs;
 pub mod digests;
