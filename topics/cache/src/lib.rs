@@ -105,13 +105,20 @@ impl Explainer for World {
             "With read-through, a loaded value does not replace a value that was written to the cache during the load.",
             "The Bloom filter is built once, because no keys are created or deleted during a run.",
             "The steady state is not simulated, but computed for each key from the mean of its cycle of miss, load and expiry or delete. A write that stores its value begins the time to live anew. Tests compare it with long runs. Reads and writes come at random times and at constant rates, each miss loads the key, and nothing is evicted.",
+            "W-TinyLFU adapts the size of its window as Caffeine 3.3 does, up to a capacity of 4,096 entries or bytes. Above that, Caffeine adapts by another method, while the window here stays at 1%. The hit ratios then differed on about a quarter of our test workloads: mostly by 2 to 6 percentage points, and by up to 13 on a loop.",
             "When the capacity is reduced, the cache evicts all surplus entries at once.",
         ],
         agreement: include_str!("../agreement.txt"),
-        corrections: &[Correction {
-            what: "a run waits for your stale entry to expire, and a long wait no longer lowers the database’s load",
-            touches: &["ttl", "crash"],
-        }],
+        corrections: &[
+            Correction {
+                what: "a run waits for your stale entry to expire, and a long wait no longer lowers the database’s load",
+                touches: &["ttl", "crash"],
+            },
+            Correction {
+                what: "W-TinyLFU follows Caffeine 3.3, with an adaptive window and a longer memory in small caches",
+                touches: &["rule=tinylfu"],
+            },
+        ],
     };
     const RELATED: &'static [Related] = &[
         ("Bloom filters and count-min sketches", "#/sketches"),

@@ -1,4 +1,4 @@
-//! Compares the eviction policies with reference implementations (libCacheSim 0.3.5, cachetools 8.0.1, Caffeine 2.6.2):
+//! Compares the eviction policies with reference implementations (libCacheSim 0.3.5, cachetools 8.0.1):
 //! each hit and each evicted key on short traces, the number of misses on long ones.
 
 use super::runs;
@@ -149,82 +149,5 @@ fn random_eviction_misses_about_as_often_as_cachetools() {
     runs::agrees(
         "pairs of a trace and a cache size: the Python package cachetools 8.0.1, on the mean misses of random eviction over ten runs, within five standard errors and one miss",
         compared,
-    );
-}
-
-/// A random source for traces whose popular keys change. `truth/cache_caffeine_hotspot.json` describes these traces and
-/// has Caffeine's misses.
-struct ShiftingKeys(u64);
-
-impl ShiftingKeys {
-    fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        self.0 >> 33
-    }
-
-    /// A random key below `all` for request `i`. With probability `permille`/1,000, it comes from a window of `hot`
-    /// popular keys. The window shifts by `step` after each `every` requests.
-    fn hot(&mut self, i: u64, hot: u64, (every, step): (u64, u64), all: u64, permille: u64) -> u64 {
-        match self.next() % 1_000 < permille {
-            true => (i / every * step + self.next() % hot) % all,
-            false => self.next() % all,
-        }
-    }
-
-    /// A random key below `keys`. Lower keys are more popular.
-    fn cube(&mut self, keys: u64) -> u64 {
-        let u = u128::from(self.next());
-        ((u * u * u * u128::from(keys)) >> 93) as u64
-    }
-
-    fn drift(&mut self, i: u64, keys: u64, every: u64, step: u64) -> u64 {
-        (self.cube(keys) + i / every * step) % keys
-    }
-}
-
-fn shifting_trace(name: &str) -> Option<Vec<Key>> {
-    let made = |seed: u64, n: u64, next: &dyn Fn(&mut ShiftingKeys, u64) -> u64| {
-        let mut source = ShiftingKeys(seed);
-        Some((0..n).map(|i| next(&mut source, i) as Key + 1).collect())
-    };
-    let fresh = std::cell::Cell::new(1_000);
-    match name {
-        "hot_a" => made(1, 100_000, &|s, i| s.hot(i, 200, (10_000, 200), 20_000, 900)),
-        "hot_b" => made(2, 100_000, &|s, i| s.hot(i, 1_000, (5_000, 500), 20_000, 800)),
-        "hot_c" => made(3, 200_000, &|s, i| s.hot(i, 50, (2_000, 50), 5_000, 950)),
-        "cube_a" => made(4, 100_000, &|s, i| s.drift(i, 2_000, 10_000, 500)),
-        "cube_b" => made(5, 200_000, &|s, i| s.drift(i, 10_000, 25_000, 2_500)),
-        "cube_0" => made(6, 100_000, &|s, _| s.cube(2_000)),
-        "cube_fast" => made(7, 100_000, &|s, i| s.drift(i, 1_000, 1_000, 97)),
-        "onehit" => made(8, 100_000, &|s, _| match s.next() % 2 {
-            1 => s.cube(1_000),
-            _ => fresh.replace(fresh.get() + 1),
-        }),
-        _ => None,
-    }
-}
-
-#[test]
-fn tiny_lfu_hits_as_often_as_caffeine() {
-    let (mut compared, mut close) = (0, 0);
-    let (steady, shifting) = (truth!("cache_caffeine_wtinylfu"), truth!("cache_caffeine_hotspot"));
-    for (case, recorded) in steady.object("results").iter().chain(shifting.object("results")) {
-        let (name, capacity) = case.split_once('/').expect("trace/size");
-        let trace = shifting_trace(name).unwrap_or_else(|| trace(name));
-        assert_eq!(recorded.usize("requests"), trace.len(), "{case}");
-        let capacity: u64 = capacity.parse().expect("a capacity");
-        let runs: Vec<f64> = (0..10).map(|seed| misses(Policy::TinyLfu, capacity, seed, &trace) as f64).collect();
-        let found = runs.iter().sum::<f64>() / 10.0;
-        let wanted = recorded.f64("misses_mean");
-        let off = (found - wanted).abs() / trace.len() as f64;
-        println!("{case}: {found} for {wanted}");
-        assert!(off <= 0.01 || name.starts_with("loop"), "{case}: {found} misses for {wanted}");
-        compared += 1;
-        close += usize::from(off <= 0.01);
-    }
-    assert_eq!(compared, 47);
-    runs::agrees(
-        "pairs of a trace and a cache size: Caffeine 2.6.2, on the mean hit ratio of W-TinyLFU over ten runs, within one percentage point; single hits and evictions are left out",
-        close,
     );
 }

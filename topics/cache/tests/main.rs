@@ -2,6 +2,7 @@
 
 mod cache_import;
 mod caching;
+mod caffeine;
 mod naming;
 
 use laws::facts::RunFacts;

@@ -2,6 +2,7 @@
 
 mod arena;
 mod bloom;
+mod climber;
 pub mod curves;
 mod intern;
 mod lfu;
@@ -13,6 +14,7 @@ mod reason;
 pub mod sample;
 mod sketch;
 mod stack;
+mod tiny_lfu;
 pub mod trace;
 
 pub use bloom::Bloom;
@@ -22,6 +24,7 @@ pub use optimal::{NEVER, Optimal, next_uses};
 pub use reason::EvictionReason;
 
 use arena::{Arena, KEYS, NONE};
+use climber::Climber;
 use lfu::Buckets;
 use policies::Limits;
 use sim::random::stream;
@@ -109,6 +112,7 @@ pub struct Cache {
     drawn: Vec<u32>,
     buckets: Buckets,
     sketch: Sketch,
+    climber: Climber,
     /// Policies always report evicted keys; this buffer takes them if the caller passes none. It is empty between
     /// requests.
     scratch: Vec<(Key, EvictionReason)>,
@@ -137,6 +141,7 @@ impl Cache {
             drawn: Vec::new(),
             buckets: Buckets::default(),
             sketch: Sketch::new(chance.next_u64()),
+            climber: Climber::new(capacity),
             scratch: Vec::new(),
         }
     }
@@ -212,6 +217,7 @@ impl Cache {
     pub fn resize(&mut self, capacity: u64, out: &mut Vec<(Key, EvictionReason)>) {
         self.capacity = capacity;
         self.limits = Limits::of(self.rule, capacity);
+        self.climber = Climber::new(capacity);
         self.target = self.target().min(capacity as f64).to_bits();
         self.make_room(0, false, out);
         self.trim_ghosts();

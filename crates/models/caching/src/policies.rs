@@ -1,7 +1,7 @@
 //! The eviction policies: how a hit changes the lists, and which entry is evicted. Papers assume entries of equal size.
 //! Here, entries are evicted until the new one fits, and a list's length is the sum of its entries' sizes.
 
-use super::arena::{Arena, NONE};
+use super::arena::NONE;
 use super::{Cache, EvictionReason, Key, Policy};
 
 /// How a policy divides its capacity among its lists.
@@ -37,8 +37,7 @@ impl Limits {
                 let first = first.unwrap_or(1).min(capacity);
                 Limits { first, main: capacity - first, ghosts: share(capacity, 9, 10) }
             }
-            // W-TinyLFU: 1% of the capacity is for the window, and 80% of the rest for the protected segment (Caffeine
-            // 2.6).
+            // W-TinyLFU: at first, 1% of the capacity is for the window, and 80% of the rest for the protected segment.
             Policy::TinyLfu => {
                 let first = capacity - share(capacity, 99, 100);
                 Limits { first, main: share(capacity - first, 4, 5), ghosts: 0 }
@@ -123,7 +122,7 @@ impl Cache {
         }
     }
 
-    fn evict(&mut self, slot: u32, why: EvictionReason, out: Out) {
+    pub(super) fn evict(&mut self, slot: u32, why: EvictionReason, out: Out) {
         let key = self.arena.nodes[slot as usize].key;
         self.forget(slot);
         out.push((key, why));
@@ -218,7 +217,7 @@ impl Cache {
     /// Evicts entries until an entry of size `need` fits. `second` is true if the new key is in ARC's ghost list B2.
     pub(super) fn make_room(&mut self, need: u64, second: bool, out: Out) {
         if self.rule == Policy::TinyLfu {
-            return self.settle(out);
+            return self.settle(None, out);
         }
         while self.used + need > self.capacity && self.len > 0 {
             self.evict_one(second, out);
@@ -420,96 +419,5 @@ impl Cache {
 
     fn below(&mut self, n: u32) -> u32 {
         (((self.draw() >> 32) * u64::from(n)) >> 32) as u32
-    }
-
-    /// W-TinyLFU: a hit is counted in the sketch, and moves an entry from probation to protected.
-    fn touch(&mut self, slot: u32) {
-        let Cache { arena, sketch, limits, .. } = self;
-        let node = &arena.nodes[slot as usize];
-        sketch.count(node.key);
-        let larger = u64::from(node.size) > limits.main;
-        match node.list {
-            list::PROBATION if larger => {}
-            list::PROBATION => {
-                arena.shift(slot, list::PROTECTED);
-                while arena.size(list::PROTECTED) > limits.main
-                    && let Some(slot) = arena.tail(list::PROTECTED)
-                {
-                    arena.shift(slot, list::PROBATION);
-                }
-            }
-            list => arena.shift(slot, list),
-        }
-    }
-
-    /// W-TinyLFU: inserts a new key into the admission window. An entry pushed out of the window competes with the main
-    /// cache's next victim.
-    fn enter(&mut self, key: Key, size: u32, out: Out) {
-        self.put(list::WINDOW, key, size);
-        self.weighted |= size != 1;
-        if self.used >= self.capacity >> 1 {
-            self.sketch.ensure(if self.weighted { u64::from(self.len) } else { self.capacity });
-        }
-        self.sketch.count(key);
-        self.settle(out);
-    }
-
-    /// W-TinyLFU: entries that leave the window stay only if they were requested more often than the main part's
-    /// victim, the least recently used entry on probation.
-    fn settle(&mut self, out: Out) {
-        let mut candidates = 0;
-        while self.arena.size(list::WINDOW) > self.limits.first
-            && let Some(slot) = self.arena.tail(list::WINDOW)
-        {
-            self.arena.shift(slot, list::PROBATION);
-            candidates += 1;
-        }
-        let (mut from, mut victim) = (list::PROBATION, self.arena.tail(list::PROBATION));
-        let mut candidate = Some(self.arena.lists[list::PROBATION as usize].head);
-        while self.used > self.capacity {
-            candidate = candidate.filter(|slot| *slot != NONE && candidates > 0);
-            let goes = match (victim, candidate) {
-                (None, None) => {
-                    from = match from {
-                        list::PROBATION => list::PROTECTED,
-                        list::PROTECTED => list::WINDOW,
-                        _ => break,
-                    };
-                    victim = self.arena.tail(from);
-                    continue;
-                }
-                (Some(slot), None) | (None, Some(slot)) => (slot, EvictionReason::NextInLine),
-                (Some(old), Some(new)) => self.choose_tinylfu_victim(old, new),
-            };
-            let Arena { nodes, .. } = &self.arena;
-            let beside = |slot: u32| &nodes[slot as usize];
-            if victim == Some(goes.0) {
-                victim = Some(beside(goes.0).newer).filter(|slot| *slot != NONE);
-            }
-            if let Some(slot) = candidate {
-                candidates -= 1;
-                candidate = Some(beside(slot).older);
-            }
-            // W-TinyLFU: if the admission candidate itself is being evicted, advance to the next candidate.
-            if candidate == Some(goes.0) {
-                candidate = Some(beside(goes.0).older);
-            }
-            self.evict(goes.0, goes.1, out);
-        }
-    }
-
-    /// W-TinyLFU: chooses whether the old entry or the newcomer from the window is evicted. Now and then, a newcomer
-    /// that was not requested more often is admitted by chance, as a defence against attacks on the hash function
-    /// (Caffeine: one time in 128, if its frequency is above 5).
-    fn choose_tinylfu_victim(&mut self, old: u32, new: u32) -> (u32, EvictionReason) {
-        let [key, newcomer] = [old, new].map(|slot| self.arena.nodes[slot as usize].key);
-        let (its, other) = (self.sketch.frequency(key), self.sketch.frequency(newcomer));
-        if other > its {
-            return (old, EvictionReason::LostToNewcomer { its, other });
-        }
-        if other > 5 && self.draw() & 127 == 0 {
-            return (old, EvictionReason::LostToChance { its, other });
-        }
-        (new, EvictionReason::LostToResident { its: other, other: its })
     }
 }

@@ -1,11 +1,13 @@
 //! W-TinyLFU's frequency sketch: a count-min sketch with four rows of 4-bit counters, sixteen in a word (Einziger,
-//! Friedman & Manes 2017). The layout and the sample size of ten times the capacity follow Caffeine 2.6.
+//! Friedman & Manes 2017). Its size and its ageing follow Caffeine 3.3, which has other hash functions.
 
 /// Seeds of the four hash functions, one for each row.
 const SEEDS: [u64; 4] = [0xc3a5_c85c_97cb_3127, 0xb492_b66f_be98_f273, 0x9ae1_6a3b_2f90_404f, 0xcbf2_9ce4_8422_2325];
 /// Bit masks for a word of sixteen counters: the lowest bit of each counter, and the three lower bits of each.
 const ONES: u64 = 0x1111_1111_1111_1111;
 const HALVES: u64 = 0x7777_7777_7777_7777;
+/// A smaller cache gets the sketch of a cache with this many entries.
+const FEWEST_ENTRIES: u64 = 256;
 
 #[derive(Clone, Debug, Hash)]
 pub struct Sketch {
@@ -27,12 +29,17 @@ impl Sketch {
     /// Makes the table of counters large enough for this many entries. As in Caffeine, all counts are lost if the table
     /// has to grow.
     pub fn ensure(&mut self, entries: u64) {
-        let entries = entries.clamp(1, u64::from(super::arena::KEYS));
+        let entries = entries.clamp(FEWEST_ENTRIES, u64::from(super::arena::KEYS));
         if (self.table.len() as u64) < entries {
             self.table = vec![0; entries.next_power_of_two() as usize];
-            self.sample = 10 * entries as u32;
             self.counted = 0;
         }
+        self.sample = 10 * entries as u32;
+    }
+
+    /// The count of requests at which all counters are halved, or 0 while there are no counters.
+    pub fn period(&self) -> u32 {
+        self.sample
     }
 
     fn spread(&self, key: u32) -> u32 {
@@ -75,7 +82,7 @@ impl Sketch {
             shift += 4;
         }
         self.counted += u32::from(added);
-        if added && self.counted == self.sample {
+        if added && self.counted >= self.sample {
             self.age();
         }
     }
@@ -87,6 +94,6 @@ impl Sketch {
             odd += (*word & ONES).count_ones();
             *word = *word >> 1 & HALVES;
         }
-        self.counted = (self.counted >> 1) - (odd >> 2).min(self.counted >> 1);
+        self.counted = self.counted.saturating_sub(odd >> 2) >> 1;
     }
 }

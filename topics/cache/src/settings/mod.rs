@@ -241,6 +241,7 @@ explainer::settings! {
         ttl_jitter: Percent = 0,
         /// If a read finds an entry with less than this percentage of its time to live left, the cache reloads the
         /// entry in the background. Caffeine’s refreshAfterWrite is the age instead: 48 s of 60 s is 20% here.
+        /// To match Caffeine, also choose single flight.
         #[setting("ahead", "Refresh-ahead threshold", Kind::linear(1, 99))]
         refresh_threshold: Percent = 20,
         /// A read that finds its key in the cache may reload it, at random, before it expires. A reload is more likely
@@ -251,6 +252,7 @@ explainer::settings! {
         /// What happens when several reads miss the same key at once. By default, each read queries the database. With
         /// single flight, reads in the same client or read-through cache share one query. With leases, the cache lets
         /// one client load the key, and refuses the value if the key is written in the meantime (Nishtala et al. 2013).
+        /// Caffeine’s LoadingCache always uses single flight.
         #[setting("flight", "Simultaneous loads of a key")]
         loads: Loads = Loads::Each,
         /// Whether the cache also stores “not found” answers, so that repeated reads of a nonexistent key skip the

@@ -76,7 +76,8 @@ impl SettingRules for Settings {
             RealName::new(Setting::Ttl, "EXPIRE"),
             RealName::new(Setting::Ttl, "expireAfterWrite"),
             RealName::new(Setting::RefreshThreshold, "refreshAfterWrite")
-                .needing(Setting::Read.to(ReadStrategy::RefreshAhead)),
+                .needing(Setting::Read.to(ReadStrategy::RefreshAhead))
+                .needing(Setting::Loads.to(Loads::SingleFlight)),
             RealName::new(Setting::Loads, "proxy_cache_lock").needing(Setting::Read.to(ReadStrategy::Through)),
             RealName::new(Setting::DatabaseSlots, "maximumPoolSize"),
             RealName::new(Setting::QueueTimeout, "connectionTimeout"),

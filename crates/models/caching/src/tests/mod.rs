@@ -196,13 +196,35 @@ fn the_sketch_never_counts_too_few_and_forgets_by_halves() {
     assert!((0..50).all(|key| sketch.frequency(key) >= (key % 20).min(15)));
     let exact = (0..50).filter(|key| sketch.frequency(*key) == (key % 20).min(15)).count();
     assert!(exact > 40, "{exact}");
-    // The sketch has counted fewer than 1,000 requests so far. At 1,000, it halves all counters.
+    // The sketch has counted about 400 requests so far. At 2,560, the shortest period, it halves all counters.
     let before = sketch.frequency(19);
     let mut other = 1_000;
     while sketch.frequency(19) >= before {
         sketch.count(other);
         other += 1;
-        assert!(other < 2_000);
+        assert!(other < 3_200);
     }
-    assert!(other > 1_400 && sketch.frequency(19) == before / 2);
+    assert!(other > 3_100 && sketch.frequency(19) == before / 2);
+}
+
+/// The naive version has no adaptive window, which moves only after thousands of requests.
+#[test]
+fn a_moving_window_keeps_every_entry_within_the_capacity() {
+    for (capacity, largest) in [(3, 1), (20, 1), (20, 8), (600, 1), (4_000, 900)] {
+        let mut cache = Cache::new(Policy::TinyLfu, capacity, 1);
+        let mut random = stream(capacity, "requests");
+        let mut has_moved = false;
+        for request in 0..30_000 {
+            let key = request / 50 + random.below(2 * capacity as u32 / largest);
+            if random.below(20) == 0 {
+                cache.remove(key);
+            } else if !cache.hit(key) || random.below(10) == 0 {
+                cache.insert(key, 1 + random.below(largest), &mut Vec::new());
+            }
+            assert_eq!(cache.arena.lists.iter().map(|list| list.size).sum::<u64>(), cache.used());
+            assert!(cache.used() <= capacity && cache.arena.size(list::WINDOW) <= cache.limits.first);
+            has_moved |= cache.limits != Limits::of(Policy::TinyLfu, capacity);
+        }
+        assert!(has_moved, "{capacity}");
+    }
 }

@@ -1,5 +1,5 @@
 //! A second, plain implementation of the eviction policies, to test the fast one. Each list is a vector with the oldest
-//! entry first, and is searched from end to end.
+//! entry first, and is searched from end to end. W-TinyLFU's window keeps its size, as it does in a short run.
 
 use super::super::sketch::Sketch;
 use super::super::{Key, Policy};
@@ -92,18 +92,18 @@ impl Naive {
                 b.push(item);
             }
             Policy::S3Fifo => a.iter_mut().chain(b).filter(|item| item.key == key).for_each(|item| item.count += 1),
+            Policy::TinyLfu if self.sketch.period() == 0 => {}
             Policy::TinyLfu => {
                 self.sketch.count(key);
                 if let Some(item) = pull(a, key) {
                     a.push(item);
                 } else if let Some(item) = pull(c, key) {
                     c.push(item);
-                } else if b[find(b, key).unwrap()].size as f64 <= protected {
-                    let item = pull(b, key).unwrap();
-                    c.push(item);
-                    while size(c) > protected {
-                        b.push(c.remove(0));
-                    }
+                } else if let Some(item) = pull(b, key) {
+                    if item.size as f64 <= protected { c.push(item) } else { b.push(item) }
+                }
+                while size(c) > protected {
+                    b.push(c.remove(0));
                 }
             }
         }
@@ -216,26 +216,24 @@ impl Naive {
             newcomers.push(item.key);
         }
         let mut gone = Vec::new();
-        // All entries in the order in which W-TinyLFU would evict them.
-        let order: Vec<Key> = [1, 2, 0].iter().flat_map(|i| &self.held[*i]).map(|item| item.key).collect();
-        let probation = self.held[1].len();
-        let mut at = 0;
+        let mut in_window = Vec::from_iter(self.held[0].iter().map(|item| item.key));
         while self.used() > self.cap {
-            while order.get(at).is_some_and(|key| gone.contains(key)) {
-                at += 1;
+            if newcomers.is_empty() {
+                newcomers.append(&mut in_window);
             }
-            while newcomers.last().is_some_and(|key| gone.contains(key)) {
-                newcomers.pop();
+            let old = self.held[1].first().map(|item| item.key);
+            let new = (!newcomers.is_empty()).then(|| newcomers.remove(0));
+            if old == new {
+                newcomers.clear();
             }
-            let old = order.get(at).copied().filter(|_| at < probation || newcomers.is_empty());
-            let loser = match (old, newcomers.pop()) {
+            let loser = match (old, new) {
                 (Some(old), None) => old,
                 (None, Some(new)) => new,
                 (Some(old), Some(new)) => {
                     let (its, other) = (self.sketch.frequency(old), self.sketch.frequency(new));
                     if other > its || other > 5 && drawn.get(gone.len()) == Some(&old) { old } else { new }
                 }
-                (None, None) => break,
+                (None, None) => self.held[2].iter().chain(&self.held[0]).next().unwrap().key,
             };
             gone.push(loser);
             self.held.iter_mut().for_each(|list| list.retain(|item| item.key != loser));
@@ -316,7 +314,8 @@ impl Naive {
                 gone
             }
             Policy::TinyLfu => {
-                self.held[0].push(item);
+                let place = if need > self.window() { 0 } else { self.held[0].len() };
+                self.held[0].insert(place, item);
                 self.weighted |= bytes != 1;
                 if self.used() >= (cap / 2.0).floor() {
                     let entries = self.held.iter().map(Vec::len).sum::<usize>() as u64;
