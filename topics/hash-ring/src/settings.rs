@@ -1,6 +1,7 @@
 //! The settings of the consistent-hashing explainer.
 
 use crate::amounts::GB;
+use crate::cassandra::USUAL_REPLICAS;
 use crate::cassandra::allocator::MOST_ALLOCATED_TOKENS;
 use crate::cassandra::ranges::MOST_RANGES;
 use crate::model::HashFn;
@@ -142,7 +143,7 @@ explainer::settings! {
         #[setting("racks", "Racks", Kind::linear(1, 9))]
         racks: u32 = 1,
         /// The size of all data on disk, counted once: the sum of Load in “nodetool status”, divided by the replication
-        /// factor. Use 0 to count keys instead of bytes.
+        /// factor. Load is in GiB, and 100 GiB are 107 GB. Use 0 to count keys instead of bytes.
         #[setting("data", "Data without replicas", Kind::log(0, 1_000_000).with_unit("GB"))]
         data_gb: u32 = 0,
         /// With allocate_tokens_for_local_replication_factor, a new Cassandra node chooses its tokens so that the shares
@@ -242,6 +243,11 @@ impl SettingRules for Settings {
                     Setting::Allocation,
                     format!("This page allocates up to {most} tokens. Further ones are random."),
                 ));
+            }
+            if self.replication_factor != USUAL_REPLICAS {
+                let why = "These shares need allocate_tokens_for_local_replication_factor to equal the replication \
+                           factor. cassandra.yaml comes with 3, which gives other shares.";
+                all.push((Setting::ReplicationFactor, why.into()));
             }
         }
         if self.data_gb > 0 && tokens >= MOST_RANGES {

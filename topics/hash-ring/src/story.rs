@@ -26,6 +26,9 @@ impl World {
                 let relieved = change.only_relieved_rack.map(|rack| format!(" Only {} is relieved.", rack_name(rack)));
                 (head, text + &relieved.unwrap_or_default() + self.newcomer_caveat(id), Tone::Plain)
             }
+            Cause::Leave(_) if self.live.len() < self.setup.settings.replication_factor => {
+                (format!("{name} leaves, and too few servers remain."), self.too_few_servers_text(), Tone::Warn)
+            }
             Cause::Leave(_) => (format!("{name} leaves and hands its keys over."), self.move_text(), Tone::Plain),
             Cause::Crash(_) | Cause::Overload(_) => {
                 let head = match change.servers_before.saturating_sub(change.servers_after) {
@@ -71,6 +74,16 @@ impl World {
             },
         };
         self.log_event(at, head, text, tone, (id != NONE).then(|| subjects::server(id)));
+    }
+
+    fn too_few_servers_text(&self) -> String {
+        let settings = &self.setup.settings;
+        let replicas = count(self.replicas_per_key(), "replica");
+        let mut text = format!("Each key has only {replicas} instead of {}.", settings.replication_factor);
+        if settings.placement == KeyPlacement::Cassandra {
+            text += " Cassandra refuses such a decommission unless you force it.";
+        }
+        text
     }
 
     fn others_text(&self) -> String {

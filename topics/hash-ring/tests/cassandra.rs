@@ -2,6 +2,7 @@
 
 use super::ring::open;
 use super::runs;
+use crate::cassandra::allocator::{Member, Newcomer, allocate};
 use crate::{Settings, World};
 use explainer::{Player, SettingsSchema, Simulation};
 use laws::Json;
@@ -44,12 +45,7 @@ fn replicas_by_rack_are_as_recorded() {
         let player = open(&query);
         for (id, key) in keys.iter().enumerate() {
             let state = player.subject_state(player.parse_subject(&format!("key-{id}")).unwrap()).unwrap();
-            let mut holders = Vec::from_iter(state.strip_prefix("on ").unwrap().split(", "));
-            let mut expected = key.list_of::<&str>(1);
-            // With fewer racks than replicas, the driver lists the replicas after the first in an order of its own.
-            holders[1..].sort_unstable();
-            expected[1..].sort_unstable();
-            assert_eq!(holders, expected, "{} in {query}", key.text(0));
+            assert_eq!(state, format!("on {}", key.list_of::<&str>(1).join(", ")), "{} in {query}", key.text(0));
         }
         for (node, stored) in nodes.iter().zip(stored(&*player)) {
             assert!((stored / DATA_GB - node.f64("owns")).abs() < 1e-9, "{} in {query}", node.text("name"));
@@ -58,8 +54,51 @@ fn replicas_by_rack_are_as_recorded() {
         assert!((streamed / DATA_GB - ring.f64("copied_if_last_leaves")).abs() < 1e-9, "{query}");
     }
     runs::agrees(
-        "rings with racks: the Python package cassandra-driver 3.30.1, on the replicas of 12 keys each, every node’s share, and the share that is copied when a node leaves; rings on which the driver lists a node twice are left out",
+        "rings with racks: NetworkTopologyStrategy of Cassandra 5.0.9, on the replicas of 12 keys each, every node’s share, and the share that is copied when a node leaves; several data centres are left out",
         rings.len(),
+    );
+}
+
+/// Whether a node of a recorded cluster gets Cassandra's tokens from our allocator, if `shift` moves the earlier ones.
+fn gets_same_tokens(cluster: &laws::Value, index: usize, mut shift: impl FnMut() -> i64) -> bool {
+    /// A billionth of the ring.
+    const TOLERANCE: u64 = u64::MAX / 1_000_000_000;
+    let nodes = cluster.list("nodes");
+    let mut earlier = Vec::from_iter(nodes[..index].iter().map(|node| node.list_of::<i64>("tokens")));
+    earlier.iter_mut().flatten().for_each(|token| *token = token.wrapping_add(shift()));
+    let members =
+        Vec::from_iter(nodes.iter().zip(&earlier).map(|(it, tokens)| Member { rack: it.u16("rack"), tokens }));
+    let real = nodes[index].list_of::<i64>("tokens");
+    let random_token = if index == 0 { real[0] } else { 0 };
+    let newcomer = Newcomer { rack: nodes[index].u16("rack"), token_count: cluster.usize("tokens_each"), random_token };
+    let ours = allocate(&members, &newcomer, cluster.usize("replicas")).unwrap_or_default();
+    let is_chosen = |token: &i64| ours.iter().any(|our| our.wrapping_sub(*token).unsigned_abs() <= TOLERANCE);
+    ours.len() == real.len() && real.iter().all(is_chosen)
+}
+
+/// Between equally good tokens, rounding errors decide. Then tiny shifts of the ring bring out Cassandra's choice.
+fn is_tie(cluster: &laws::Value, index: usize) -> bool {
+    const ATTEMPTS: usize = 100;
+    /// Less than a trillionth of the ring.
+    const LARGEST_SHIFT: u32 = 1 << 24;
+    let mut random = sim::random::stream(1, "shifts");
+    (0..ATTEMPTS).any(|_| gets_same_tokens(cluster, index, || random.below(LARGEST_SHIFT).into()))
+}
+
+fn first_other_tokens(cluster: &laws::Value) -> Option<String> {
+    let mut allocated = cluster.usize("random_nodes")..cluster.list("nodes").len();
+    let index = allocated.find(|index| !gets_same_tokens(cluster, *index, || 0) && !is_tie(cluster, *index))?;
+    Some(format!("node {} in {cluster}\n", index + 1))
+}
+
+#[test]
+fn allocated_tokens_are_as_recorded() {
+    let clusters = runs::vectors("cassandra_allocation");
+    let differences = Vec::from_iter(clusters.iter().filter_map(first_other_tokens));
+    assert!(differences.is_empty(), "{} of {} differ:\n{}", differences.len(), clusters.len(), differences.concat());
+    runs::agrees(
+        "growing clusters: the token allocator of Cassandra 5.0.9, on every token to a billionth of the ring, and on which node is refused; the choice between equally good tokens is left out",
+        clusters.len(),
     );
 }
 
@@ -105,7 +144,7 @@ fn allocated_tokens_give_the_shares_of_real_clusters() {
         }
     }
     runs::agrees(
-        "clusters with allocated tokens: figures that users of Cassandra have published, on the nodes’ shares with up to four nodes, and on how uneven three racks of up to 18 nodes are; more racks than replicas follow Cassandra’s source only",
+        "clusters with allocated tokens: figures that users of Cassandra have published, on the nodes’ shares with up to four nodes, and on how uneven three racks of up to 18 nodes are",
         statuses.len() + ratios.len(),
     );
 }
@@ -167,4 +206,13 @@ fn bytes_follow_the_keys() {
 fn a_node_that_comes_back_does_not_share_tokens_with_its_successor() {
     let player = at_end(&format!("{SIX_IN_THREE_RACKS}&do=1s:leave(4);4s:add;7s:restart(4)"));
     assert!(stored(&*player).iter().all(|gb| *gb > 500.0), "{:?}", stored(&*player));
+}
+
+#[test]
+fn leaving_below_the_replication_factor_has_a_warning() {
+    let warns = |servers: u32| {
+        let player = at_end(&format!("placement=cassandra&copies=3&servers={servers}&do=1s:leave(1)"));
+        player.events().iter().any(|event| event.text.contains("only 2 replicas instead of 3. Cassandra refuses"))
+    };
+    assert!(warns(3) && !warns(4));
 }

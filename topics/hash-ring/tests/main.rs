@@ -5,6 +5,7 @@ mod cassandra_picture;
 mod hands;
 mod imports;
 mod naming;
+mod nodetool;
 mod numbers;
 mod placement;
 mod regressions;

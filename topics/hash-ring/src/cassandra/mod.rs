@@ -11,6 +11,9 @@ use crate::world::{Server, State, World};
 use allocator::{Member, Newcomer, allocate};
 use std::rc::Rc;
 
+/// The most common replication factor, for which the stock cassandra.yaml allocates tokens.
+pub const USUAL_REPLICAS: usize = 3;
+
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub enum TokenOrigin {
     /// The tokens are the reader's own, or the server has none.

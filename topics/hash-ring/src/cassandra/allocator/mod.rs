@@ -1,7 +1,7 @@
 //! The tokens that a joining node chooses with `allocate_tokens_for_local_replication_factor`, in Cassandra 4.0 to 5.0.
 //!
 //! Only a ring's very first token is random, and it merely turns the ring. So all clusters of the same shape whose nodes
-//! have joined in the same order have the same shares.
+//! have joined in the same order have the same shares, unless two candidates for a token are equally good.
 
 mod replicated;
 mod splits;

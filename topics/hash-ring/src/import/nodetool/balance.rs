@@ -3,6 +3,7 @@
 use super::TOPOLOGY_CHANGES;
 use super::cluster::{Centre, Cluster};
 use super::node::Node;
+use crate::cassandra::USUAL_REPLICAS;
 use crate::import::{UNEVEN_RATIO, list_names, whole_percent};
 use crate::model::{Method, Placement, Server};
 use explainer::own_data::{Finding, Span};
@@ -10,10 +11,13 @@ use link::shorten;
 
 pub const REPAIR: &str = "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/repair.html";
 const CHECK_SHARES: &str = "`nodetool status KEYSPACE` shows the shares with that keyspace's replicas.";
-const CHECK_KEYSPACE: &str = "`DESCRIBE KEYSPACE NAME` in cqlsh shows its strategy, and where it keeps replicas.";
+pub const CHECK_KEYSPACE: &str = "`DESCRIBE KEYSPACE NAME` in cqlsh shows its strategy, and where it keeps replicas.";
+/// The replication factor of system_traces, whose shares nodetool prints if the user has no keyspace.
+const TRACES_REPLICAS: usize = 2;
 const MIB: f64 = 1024.0 * 1024.0;
+const SMALL_LOAD: f64 = 100.0 * MIB;
 /// Loads are uneven from this ratio on, if the larger has this many bytes. Small loads are mostly system tables.
-const UNEVEN_LOADS: [(f64, f64); 2] = [(1.3, 100.0 * MIB), (2.0, 10.0 * MIB)];
+const UNEVEN_LOADS: [(f64, f64); 2] = [(1.3, SMALL_LOAD), (2.0, 10.0 * MIB)];
 /// From this ratio of loads on, the emptier node may never have received its data.
 const UNSTREAMED_RATIO: f64 = 3.0;
 /// A node or data centre with this many times less data than another is nearly empty.
@@ -110,7 +114,17 @@ pub fn uneven_shares(cluster: &Cluster) -> Option<Finding> {
     if !has_printed_shares(cluster, spread.centre) && loads(spread.centre).is_some_and(|it| !it.is_uneven()) {
         return Some(finding.check(format!("The loads are even, so every node may hold all data. {CHECK_SHARES}")));
     }
-    Some(finding.check(CHECK_SHARES).decision(choice, risk, TOPOLOGY_CHANGES))
+    let refusal = if is_allocation_refused(spread.centre) {
+        " A new node in these racks refuses to start if it allocates tokens for more replicas than there are racks."
+    } else {
+        ""
+    };
+    Some(finding.check(CHECK_SHARES).decision(choice, format!("{risk}{refusal}"), TOPOLOGY_CHANGES))
+}
+
+/// The allocator needs one rack, or at least as many as the replicas for which it is configured.
+fn is_allocation_refused(centre: &Centre) -> bool {
+    (2..centre.replication_factor().unwrap_or(0).max(USUAL_REPLICAS)).contains(&centre.racks().len())
 }
 
 /// The finding's head, and the change that would even the shares.
@@ -129,6 +143,11 @@ fn cause_of_shares(cluster: &Cluster, spread: &Spread) -> (String, &'static str)
         ("because the racks do not alternate", "Whether to move tokens until the racks take turns around the ring.")
     } else if most == 1 {
         ("because the tokens are not evenly spaced", "Whether to move the nodes to even tokens, one at a time.")
+    } else if is_allocation_refused(centre) {
+        (
+            "probably because the tokens are random",
+            "Whether to add nodes whose initial_token values split the fullest nodes' ranges.",
+        )
     } else {
         ("probably because the tokens are random", "Whether to add nodes with token allocation (from Cassandra 3.0).")
     };
@@ -210,7 +229,7 @@ pub fn uneven_load(cluster: &Cluster) -> Option<Finding> {
 
 pub fn small_loads(cluster: &Cluster) -> Option<Finding> {
     let spread = widest(cluster.current().centres.iter().filter_map(loads))?;
-    if !spread.is_uneven() || spread.most >= 100.0 * MIB || load_spreads(cluster).next().is_some() {
+    if !spread.is_uneven() || spread.most >= SMALL_LOAD || load_spreads(cluster).next().is_some() {
         return None;
     }
     let finding = Finding::note("Loads this small say little about the balance.").on_field("Load");
@@ -260,12 +279,22 @@ pub fn replication(cluster: &Cluster) -> Option<Finding> {
         Some(name) if centres.len() > 1 => format!(" in {name}"),
         _ => String::new(),
     };
+    let may_be_traces = factor == TRACES_REPLICAS && centre.members().all(|node| node.load_bytes < Some(SMALL_LOAD));
     let head = if factor == centre.members().count() {
         format!("Every node{place} owns 100%, because the replication factor is at least the number of nodes.")
+    } else if may_be_traces {
+        format!("The shares{place} are those of a keyspace with {factor} replicas.")
     } else {
         format!("The replication factor{place} is {factor}.")
     };
-    let reason = format!("Owns counts replicas: it adds up to {factor}00%, since every key belongs on {factor} nodes.");
+    let mut reason =
+        format!("Owns counts replicas: it adds up to {factor}00%, since every key belongs on {factor} nodes.");
+    if factor == 2 {
+        reason += " A quorum needs both.";
+    }
+    if may_be_traces {
+        reason += " If you have no keyspace yet, Owns describes Cassandra's own system_traces.";
+    }
     Some(Finding::note(head).because(reason).on(centre.members().map(|node| node.owns_percent.at)))
 }
 

@@ -8,6 +8,9 @@ use std::collections::BTreeMap;
 
 /// Of all listings together.
 const MOST_NODES: usize = 3 * MAX_SERVERS;
+/// Stands for the data centre of a node about which gossip has told nothing.
+pub const UNKNOWN_CENTRE: &str = "UNKNOWN_DC";
+const SCALING_COMMANDS: [[&str; 2]; 2] = [[" scale ", "--replicas"], ["compose ", "--scale"]];
 const UNAVAILABLE: [&str; 4] = ["Cannot achieve consistency", "Unavailable", "NoHostAvailable", "Not enough replica"];
 
 #[derive(Default)]
@@ -24,6 +27,8 @@ pub struct Listing<'a> {
     pub owners: BTreeMap<i128, &'a str>,
     /// `nodetool ring` repeats the last token above the rows.
     last_token: Option<Located<i128>>,
+    /// How many commands such as `kubectl scale` stand above the listing.
+    pub scalings_before: usize,
 }
 
 #[derive(Default)]
@@ -40,6 +45,7 @@ pub struct Cluster<'a> {
     pub has_other_figures: bool,
     heading: &'a str,
     node_count: usize,
+    scalings: usize,
 }
 
 /// Whole rings add up to a multiple of 100%, but for rounding.
@@ -94,6 +100,10 @@ impl<'a> Listing<'a> {
         self.centres.iter().flat_map(|centre| &centre.nodes)
     }
 
+    pub fn known_centres(&self) -> impl Iterator<Item = &Centre<'a>> {
+        self.centres.iter().filter(|centre| centre.name != UNKNOWN_CENTRE)
+    }
+
     pub fn missing_token(&self) -> Option<Span> {
         self.last_token.filter(|last| !self.owners.contains_key(&last.value)).map(|last| last.at)
     }
@@ -141,9 +151,13 @@ impl<'a> Cluster<'a> {
     pub fn parse(text: &Text, rows: &'a [Row]) -> Result<Cluster<'a>, String> {
         let mut cluster = Cluster::default();
         for row in rows {
-            if text.commands.binary_search_by_key(&row.line.number, |(line, _)| *line).is_ok() {
+            let mut line = &*row.text;
+            if let Ok(index) = text.commands.binary_search_by_key(&row.line.number, |(line, _)| *line) {
                 cluster.end_listing();
+                line = &text.commands[index].1;
             }
+            cluster.scalings +=
+                usize::from(SCALING_COMMANDS.iter().any(|it| it.iter().all(|word| line.contains(word))));
             let words = row.words();
             match Node::of(row, &words) {
                 Some(node) => cluster.add(row, node),
@@ -178,6 +192,7 @@ impl<'a> Cluster<'a> {
         if self.latest.has_row(&node) {
             self.end_listing();
         }
+        self.latest.scalings_before = self.scalings;
         let address = node.address.value;
         if let Some(&token) = node.tokens.first()
             && *self.latest.owners.entry(token).or_insert(address) != address

@@ -1,5 +1,6 @@
 //! Reads what `nodetool ring` and `nodetool status` print, in all versions of Cassandra and Scylla.
 
+mod availability;
 mod balance;
 mod cluster;
 pub mod node;
@@ -52,7 +53,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         .with_totals(&["Rack", "Data centre", "Nodes", "Down"], current.centres.iter().flat_map(rack_totals).collect());
     let with_tokens = cluster.listings().find(|listing| !listing.owners.is_empty());
     let shown = with_tokens.or(cluster.earlier.first()).unwrap_or(current);
-    Ok(Reading::Done(playing(imported, &cluster, &shown.centres[0])))
+    let centre = shown.known_centres().next().unwrap_or(&shown.centres[0]);
+    Ok(Reading::Done(playing(imported, &cluster, centre)))
 }
 
 fn rack_totals(centre: &Centre) -> Vec<Vec<String>> {
@@ -65,6 +67,7 @@ fn summary(cluster: &Cluster) -> String {
     let current = cluster.current();
     let nodes = count(current.nodes().count(), "node");
     let nodes = match &current.centres[..] {
+        centres if current.known_centres().count() < centres.len() => nodes,
         [Centre { name: "", .. }] => nodes,
         [centre] => format!("{nodes} in data centre {}", shorten(centre.name)),
         centres => format!("{nodes} in {} data centres", centres.len()),

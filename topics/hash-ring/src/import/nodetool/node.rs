@@ -194,6 +194,12 @@ impl<'a> Node<'a> {
             || parts.any(|part| part.chars().all(|c| "xX*#_?".contains(c)))
     }
 
+    /// Whether the address is neither masked nor a host name, and has no port.
+    pub fn has_ip_address(&self) -> bool {
+        let consists_of = |signs: &str| self.address.value.chars().all(|c| signs.contains(c));
+        !self.is_masked() && (consists_of("0123456789.") || consists_of("0123456789abcdef:"))
+    }
+
     /// The host ID, unless it is masked.
     pub fn identity(&self) -> Option<&str> {
         Some(self.host_id.value).filter(|id| is_host_id(id) && !id.contains(['x', 'X', '*']))

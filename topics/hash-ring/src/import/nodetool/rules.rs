@@ -1,12 +1,11 @@
 //! The rules about the health of nodes. `balance` has those about shares and loads.
 
-use super::cluster::{Centre, Cluster, Listing};
+use super::cluster::{Cluster, Listing, UNKNOWN_CENTRE};
 use super::node::{JOINING, NORMAL, Node, Status};
-use super::{TOPOLOGY_CHANGES, balance};
+use super::{TOPOLOGY_CHANGES, availability, balance};
 use crate::import::{Subject, tables};
 use explainer::own_data::Rank::{Fault, Note, Risk};
 use explainer::own_data::{Finding, judge};
-use std::collections::BTreeSet;
 
 const CHECK_GOSSIP: &str = "`nodetool gossipinfo` on several nodes shows what each knows of the others.";
 const NEARLY_FULL_PERCENT: u8 = 85;
@@ -15,8 +14,10 @@ const RULES: &[fn(&Cluster) -> Option<Finding>] = &[
     members_differ,
     views_differ,
     states_differ,
+    addresses_differ,
     leftovers,
     same_identity,
+    unknown_centre,
     down,
     joins_beside_down_node,
     unavailable,
@@ -25,6 +26,7 @@ const RULES: &[fn(&Cluster) -> Option<Finding>] = &[
     balance::centre_without_data,
     balance::uneven_shares,
     balance::uneven_load,
+    scaled_out,
     lone_node,
     missing_rows,
     balance::common_shares,
@@ -64,7 +66,8 @@ fn with_joining(finding: Finding) -> Finding {
 fn members_differ(cluster: &Cluster) -> Option<Finding> {
     let current = cluster.current();
     let odd = |other| only_in(current, other).chain(only_in(other, current)).map(|it| (&*it.name, it.address.at));
-    let mut others = cluster.listings().filter(|it| !it.lacks_rows() && !std::ptr::eq(*it, current));
+    let others = cluster.listings().filter(|it| !it.lacks_rows() && !std::ptr::eq(*it, current));
+    let mut others = others.filter(|other| !is_scaled_out(other, current));
     let (other, nodes) = others.find_map(|other| Some((other, Subject::of(odd(other))?)))?;
     if only_in(other, current).count() == other.nodes().count() {
         if other.nodes().chain(current.nodes()).any(|node| node.host_id.value == "null") {
@@ -76,6 +79,50 @@ fn members_differ(cluster: &Cluster) -> Option<Finding> {
     }
     let reason = "Nodes were added, removed or replaced in between, or they disagree about the ring.";
     Some(nodes.finding(Risk, "Only some of the listings have WHO.").because(reason).check(CHECK_GOSSIP))
+}
+
+fn is_scaled_out(before: &Listing, after: &Listing) -> bool {
+    before.scalings_before < after.scalings_before && only_in(before, after).next().is_none()
+}
+
+fn scaled_out(cluster: &Cluster) -> Option<Finding> {
+    let current = cluster.current();
+    let before = cluster.listings().find(|it| !it.lacks_rows() && is_scaled_out(it, current))?;
+    let nodes = Subject::of(only_in(current, before).map(|it| (&*it.name, it.address.at)))?;
+    Some(nodes.finding(Note, "WHO is new since the cluster was scaled."))
+}
+
+/// The first two rows with the same host ID that pass the test.
+fn twins<'a>(
+    nodes: &mut dyn Iterator<Item = &'a Node<'a>>,
+    test: fn(&Node, &Node) -> bool,
+) -> Option<[&'a Node<'a>; 2]> {
+    let mut seen: Vec<&Node> = Vec::new();
+    for node in nodes.filter(|node| node.identity().is_some()) {
+        if let Some(twin) = seen.iter().find(|it| it.host_id.value == node.host_id.value && test(it, node)) {
+            return Some([twin, node]);
+        }
+        seen.push(node);
+    }
+    None
+}
+
+fn addresses_differ(cluster: &Cluster) -> Option<Finding> {
+    cluster.earlier.first()?;
+    let mut all = cluster.listings().flat_map(Listing::nodes).filter(|node| node.has_ip_address());
+    let pair = twins(&mut all, |one, other| one.address.value != other.address.value)?;
+    let nodes = Subject::of(pair.iter().map(|it| (&*it.name, it.address.at)))?;
+    Some(nodes.finding(Risk, "The listings give one host ID two addresses, WHO.").on(pair.map(|it| it.host_id.at))
+        .because("That is normal if the node got a new address in between. If they are of one moment, some nodes still send to the old one.")
+        .check(CHECK_GOSSIP))
+}
+
+fn unknown_centre(cluster: &Cluster) -> Option<Finding> {
+    let centre = cluster.current().centres.iter().find(|centre| centre.name == UNKNOWN_CENTRE)?;
+    let nodes = Subject::of(centre.nodes.iter().map(|it| (&*it.name, it.address.at)))?;
+    Some(nodes.finding(Fault, "Gossip has not brought the data centre of WHO.").on_field("Datacenter")
+        .because("UNKNOWN_DC is a placeholder, not a real data centre. While it lasts, the node that printed this can choose the wrong replicas.")
+        .check(CHECK_GOSSIP))
 }
 
 fn views_differ(cluster: &Cluster) -> Option<Finding> {
@@ -106,8 +153,7 @@ fn leftovers(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn same_identity(cluster: &Cluster) -> Option<Finding> {
-    let mut seen = BTreeSet::new();
-    let twin = cluster.current().nodes().find(|node| node.identity().is_some_and(|id| !seen.insert(id)))?;
+    let twin = twins(&mut cluster.current().nodes(), |_, _| true)?[1];
     let nodes = nodes_with(cluster, |node| node.identity() == twin.identity())?;
     let reason = "Either one node has changed its address, or its data directory was copied to another machine.";
     let check = "`nodetool info` on each machine shows whether a node runs there, and its ID.";
@@ -118,21 +164,13 @@ fn down(cluster: &Cluster) -> Option<Finding> {
     let current = cluster.current();
     let down = current.nodes().filter(|node| node.is_down());
     let nodes = Subject::of(down.map(|node| (&*node.name, node.status.at)))?;
-    let down_in = |centre: &Centre| centre.members().filter(|node| node.is_down()).count();
-    let hit = || current.centres.iter().filter(|centre| down_in(centre) > 0);
     let finding = nodes.finding(Fault, "WHO is down.").check("`nodetool info` on that machine tells a dead process from one that is only cut off. Its system.log shows why, and since when.");
-    if hit().next().is_none() {
-        return Some(finding.because("A joining node owns no keys yet."));
+    let finding = finding.because(availability::effect_of_down_nodes(cluster)?).check(balance::CHECK_KEYSPACE);
+    // A joining node owns no keys yet, so there is nothing to repair or replace.
+    if current.nodes().all(|node| !node.is_down() || node.state.value == JOINING) {
+        return Some(finding);
     }
-    let keeps_quorum = |centre: &Centre| centre.replication_factor().is_some_and(|factor| 2 * down_in(centre) < factor);
-    let effect = match hit().find(|centre| !keeps_quorum(centre)).map(Centre::replication_factor) {
-        None => "At this replication factor, keys still have a quorum. Requests at ALL can fail, and so can those to a keyspace with fewer replicas, such as system_auth.".into(),
-        Some(Some(factor)) if hit().all(|centre| down_in(centre) >= factor) => format!("With {factor} replicas, some keys may have none up, and then fail even at ONE. A stopped node keeps its ranges."),
-        Some(Some(2)) => "With 2 replicas, LOCAL_QUORUM needs both; with 3, it survives the loss of one. Added replicas are empty until a full repair.".into(),
-        Some(Some(factor)) => format!("With {factor} replicas, LOCAL_QUORUM needs {}, and fails for keys that have fewer up.", factor / 2 + 1),
-        Some(None) => "LOCAL_QUORUM fails for a key with half or more of its replicas down; with one replica, every request for it fails.".into(),
-    };
-    let finding = finding.because(effect).decision(
+    let finding = finding.decision(
         "Whether to bring it back with its data, if downtime and repair together take less than every table's gc_grace_seconds (10 days by default).",
         "After that time, it brings deleted rows back. After the hint window (3 hours by default), it serves stale data until it is repaired.",
         balance::REPAIR,
