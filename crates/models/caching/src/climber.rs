@@ -1,5 +1,5 @@
 //! Hill climbing for the size of W-TinyLFU's window, with the constants of Caffeine 3.3. After each sample of requests,
-//! the window takes a step. It turns round if the hit ratio has fallen, and its steps shrink while that ratio is steady.
+//! the window takes a step. It reverses if the hit ratio has fallen, and its steps shrink while that ratio is steady.
 
 /// Above this capacity, Caffeine steers by another method, which is not modelled. The window then keeps its size.
 const LARGEST_CAPACITY: u64 = 4_096;
