@@ -27,6 +27,14 @@ pub struct Agenda {
     latest_step_at: Option<Micros>,
 }
 
+#[cfg(not(target_arch = "wasm32"))]
+impl Agenda {
+    /// Whether a day has ended, and the next one has not begun.
+    pub fn is_between_days(&self) -> bool {
+        matches!(self.steps.front(), Some(Step::BeginDay))
+    }
+}
+
 impl World {
     pub(super) fn let_days_pass(&mut self, at: Micros, days: u32) -> Result<(), String> {
         within(days, 1..=LONGEST_WAIT_DAYS, "the number of days")?;
@@ -110,7 +118,7 @@ impl World {
             _ => false,
         };
         let is_awaited_timer = |due: &Due| match due {
-            Due::Expire(id) | Due::GiveUp(id, _) | Due::Speculate(id) => {
+            Due::Expire(id) | Due::GiveUp(id, _) | Due::Speculate(id) | Due::RepairOthers(id, _) => {
                 earlier_op(*id).is_some_and(|op| op.completed.is_none())
             }
             _ => false,

@@ -18,7 +18,8 @@ pub struct Calendar {
 }
 
 impl World {
-    /// A day is long enough for every hint that can be delivered, and for regular anti-entropy to reach every replica.
+    /// A day is long enough to detect every failure, for every hint that can be delivered, and for regular
+    /// anti-entropy to reach every replica.
     pub(super) fn end_day(&mut self, at: Micros) {
         if !self.setup.settings.anti_entropy_interval.is_zero() {
             for key in self.keys() {
@@ -26,6 +27,8 @@ impl World {
             }
         }
         self.end_timeouts_of_finished_operations(at);
+        self.queue.retain(|_, due| !matches!(due, Due::Suspect));
+        self.suspect(at, at);
         for holder in 0..self.nodes.len() as NodeId {
             if !self.can_replay(holder) {
                 continue;
@@ -67,12 +70,12 @@ impl World {
         }
     }
 
-    fn has_expired(&self, entry: &Entry) -> bool {
+    pub(super) fn has_expired(&self, entry: &Entry) -> bool {
         self.record(entry.value).is_some_and(|it| self.calendar.today - it.day >= self.setup.settings.grace_days)
     }
 
     /// Each running node forgets the tombstones whose grace period is over.
-    fn purge_tombstones(&mut self, at: Micros, key: KeyId) {
+    pub(super) fn purge_tombstones(&mut self, at: Micros, key: KeyId) {
         let mut purging: NodeSet = 0;
         for id in 0..self.nodes.len() as NodeId {
             let (expired, kept): (Vec<Entry>, Vec<Entry>) =

@@ -29,6 +29,11 @@ impl World {
         self.setup.replicas_per_dc.get(usize::from(key)).copied().unwrap_or_default()
     }
 
+    /// The replication factors that a level counts from.
+    pub(super) fn factors(&self, level: Level, key: KeyId) -> PerDataCentre {
+        self.setup.settings.factors(level, self.replicas_per_dc(key))
+    }
+
     pub(super) fn level(&self, kind: OpKind) -> Level {
         match kind {
             OpKind::Read => self.setup.read_level,
@@ -36,11 +41,14 @@ impl World {
         }
     }
 
+    fn considered_dead_by(&self, node: NodeId) -> NodeSet {
+        self.node(node).map_or(0, |node| node.dead)
+    }
+
     /// Returns the nodes to send an operation to, and the set of replicas that are considered dead and have no fallback
     /// node. In a sloppy quorum, the next live node on the ring is the fallback for a dead replica, and is paired with
     /// that replica's id.
-    fn targets(&self, key: KeyId, by: NodeId) -> (Vec<(NodeId, Option<NodeId>)>, NodeSet) {
-        let dead = self.node(by).map_or(0, |node| node.dead);
+    fn targets(&self, key: KeyId, dead: NodeSet) -> (Vec<(NodeId, Option<NodeId>)>, NodeSet) {
         let replicas = self.replicas(key);
         let mut targets: Vec<(NodeId, Option<NodeId>)> =
             replicas.iter().filter(|node| !has(dead, **node)).map(|node| (*node, None)).collect();
@@ -65,22 +73,17 @@ impl World {
         }
         op.received = Some(at);
         let (kind, key) = (op.kind, op.key);
-        let (targets, missing) = self.targets(key, node);
-        let (level, spread, local) = (self.level(kind), self.replicas_per_dc(key), self.dc(node));
+        let (targets, missing) = self.targets(key, self.considered_dead_by(node));
         let alive = targets.iter().fold(0, |set, (target, _)| set | 1 << target);
-        let needed = self.needed(kind, key, local);
+        let needed = self.needed(kind, key, self.dc(node));
         let past_hint_window = self.node(node).map_or(0, |node| node.past_hint_window);
         if let Some(op) = self.op_mut(id) {
             op.needed = needed;
             op.missing = missing;
             op.past_hint_window = past_hint_window;
         }
-        let hint = self.is_hint_enough(kind) && missing & !past_hint_window != 0;
-        let possible = level.satisfied(&self.count_per_dc(alive), &spread, local) || hint;
-        // Without failure detection, the coordinator sends its requests even if too few replicas are alive, and may
-        // time out. But it always refuses a consistency level that even all replicas together cannot satisfy.
-        let impossible = !level.satisfied(&spread, &spread, local);
-        if !possible && (!self.setup.settings.dead_after.is_zero() || impossible) {
+        // Until a failure is detected, the replica counts as alive here, and the operation may time out instead.
+        if self.lacking(kind, key, node, alive) > 0 && !self.always_succeeds(kind) {
             return self.decide(at, id, Outcome::Unavailable, Rc::default());
         }
         if let Some(op) = self.op_mut(id) {
@@ -169,14 +172,15 @@ impl World {
         versions: &Versions,
     ) -> Option<bool> {
         let (key, by) = self.op(id).map(|op| (op.key, op.coordinator))?;
-        let (local, spread, place) = (self.dc(by), self.replicas_per_dc(key), self.dc(from));
+        let (local, spread, place) = (self.dc(by), self.factors(level, key), self.dc(from));
         // A read of digests needs its one full answer, from whichever data centre.
         let is_surplus =
             self.op(id).is_some_and(|op| self.has_quorum_in_dc_of(op, from) && (digest || op.digests == 0));
         let op = self.op_mut(id)?;
         let waited = has(op.waiting, from);
         op.waiting &= !(1 << from);
-        let counted = op.phase == Phase::Gathering && waited && level.counts(place, local) && !is_surplus;
+        let is_open = matches!(op.phase, Phase::Gathering | Phase::Comparing);
+        let counted = is_open && waited && level.counts(place, local) && !is_surplus;
         if waited {
             op.replies.push(Reply { from, at, versions: versions.clone(), digest, counted });
         }
@@ -216,20 +220,34 @@ impl World {
             let kind = if digest && Some(node) != first { MessageKind::DigestRead } else { MessageKind::Read };
             self.send(at, id, kind, (Place::Node(by), Place::Node(node)), Rc::default());
         }
-        let spec = self.setup.settings.speculative_retry_after.micros();
-        if spec > 0 && spec < self.timeout() {
-            self.schedule_for_op(at + spec, id, Due::Speculate(id));
+        if let Some(delay) = self.speculation_delay() {
+            self.schedule_for_op(at + delay, id, Due::Speculate(id));
+        }
+    }
+
+    fn speculation_delay(&self) -> Option<Micros> {
+        Some(self.setup.settings.speculative_retry_after.micros()).filter(|delay| (1..self.timeout()).contains(delay))
+    }
+
+    /// Cassandra never speculates at EACH_QUORUM, and after a digest mismatch only if the read needs a majority.
+    fn may_speculate(&self, op: &Op) -> bool {
+        match (self.setup.read_level, op.phase) {
+            (Level::EachQuorum, _) => false,
+            (_, Phase::Gathering) | (Level::LocalQuorum, Phase::Comparing) => true,
+            (level, Phase::Comparing) => op.needed >= Level::Quorum.needed(&self.factors(level, op.key), 0),
+            _ => false,
         }
     }
 
     /// Speculative retry: the read has waited long enough and asks one more replica.
     pub(super) fn speculate(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.op(id) else { return };
-        let (phase, by, asked, key) = (op.phase, op.coordinator, op.asked, op.key);
-        if phase != Phase::Gathering || !self.is_up(by) {
-            return;
-        }
-        let (targets, _) = self.targets(key, by);
+        let Some(op) = self.op(id).filter(|op| self.may_speculate(op)) else { return };
+        let (by, asked, key) = (op.coordinator, op.asked, op.key);
+        let has_value = op.replies.iter().any(|reply| !reply.digest);
+        let wants_digest = self.setup.settings.digest_reads && has_value && !op.is_rereading;
+        // A strict quorum keeps to the replicas that seemed alive when the read began.
+        let dead = if self.has_stand_ins() { self.considered_dead_by(by) } else { op.missing };
+        let (targets, _) = self.targets(key, dead);
         let level = self.setup.read_level;
         let fresh = targets.iter().map(|target| target.0).filter(|node| !has(asked, *node));
         let useful: Vec<NodeId> = fresh.filter(|node| level.counts(self.dc(*node), self.dc(by))).collect();
@@ -237,9 +255,11 @@ impl World {
         if let Some(op) = self.op_mut(id) {
             op.asked |= 1 << next;
             op.waiting |= 1 << next;
+            op.digests |= NodeSet::from(wants_digest) << next;
         }
-        self.send(at, id, MessageKind::Read, (Place::Node(by), Place::Node(next)), Rc::default());
-        self.log_speculation(at, id, next);
+        let kind = if wants_digest { MessageKind::DigestRead } else { MessageKind::Read };
+        self.send(at, id, kind, (Place::Node(by), Place::Node(next)), Rc::default());
+        self.log_speculation(at, id, "asks", 1 << next);
     }
 
     /// The coordinator receives a replica's answer to a read.
@@ -253,18 +273,6 @@ impl World {
             op.waiting &= !(1 << from);
             return self.repair_in_background(at, id, false);
         }
-        if op.phase == Phase::Comparing && !digest && has(op.counted, from) {
-            // The replica had sent only a digest, and the digests differed. Now the replica sends the versions
-            // themselves.
-            if let Some(reply) = op.replies.iter_mut().find(|reply| reply.from == from) {
-                (reply.versions, reply.digest, reply.at) = (versions.clone(), false, at);
-            }
-            op.waiting &= !(1 << from);
-            if op.counted & op.waiting == 0 {
-                self.reconcile(at, id);
-            }
-            return;
-        }
         let level = self.setup.read_level;
         let enough = self.record_reply(at, id, from, level, digest, versions);
         self.log_reply(at, id, from);
@@ -276,23 +284,31 @@ impl World {
         }
     }
 
-    /// Enough replicas have answered. If their digests differ, the coordinator fetches the versions themselves.
+    /// Enough replicas have answered. If their digests differ, the coordinator starts over, and asks the same replicas
+    /// for the versions themselves.
     fn compare_digests(&mut self, at: Micros, id: OpId) {
+        let uses_digests = self.setup.settings.digest_reads;
         let Some(op) = self.op_mut(id) else { return };
-        let counted = || op.replies.iter().filter(|reply| reply.counted);
-        let Some(full) = counted().find(|reply| !reply.digest) else { return };
-        let differs = counted().any(|reply| reply.versions != full.versions);
-        let unseen = counted().filter(|reply| reply.digest).fold(0, |set, reply| set | 1 << reply.from);
-        if !differs || unseen == 0 {
+        let mut counted = op.replies.iter().filter(|reply| reply.counted);
+        let Some(first) = counted.next() else { return };
+        if !uses_digests || op.is_rereading || counted.all(|reply| look_alike(&reply.versions, &first.versions)) {
             return self.reconcile(at, id);
         }
         op.phase = Phase::Comparing;
-        op.waiting |= unseen;
+        op.is_rereading = true;
+        op.waiting = op.asked;
+        op.counted = 0;
+        op.digests = 0;
+        op.replies.clear();
         let by = op.coordinator;
-        for node in members(unseen) {
+        let elapsed = at - op.received.unwrap_or(at);
+        for node in members(op.asked) {
             self.send(at, id, MessageKind::Read, (Place::Node(by), Place::Node(node)), Rc::default());
         }
         self.log_mismatch(at, id);
+        if self.speculation_delay().is_some_and(|delay| elapsed >= delay) {
+            self.speculate(at, id);
+        }
     }
 
     /// Merges the answers into what the read returns: the newest version, or all siblings.
@@ -307,28 +323,79 @@ impl World {
         }
         // Only the key's own replicas are repaired. A fallback node in a sloppy quorum holds just a hint.
         let replicas = self.replicas(op.key);
-        let behind = counted().filter(|reply| reply.versions != merged && replicas.contains(&reply.from));
-        let stale = behind.fold(0, |set, reply| set | 1 << reply.from);
-        let by = op.coordinator;
-        if self.setup.settings.read_repair != ReadRepair::Blocking || stale == 0 {
+        let behind = counted().filter(|reply| !look_alike(&reply.versions, &merged) && replicas.contains(&reply.from));
+        let stale: NodeSet = behind.fold(0, |set, reply| set | 1 << reply.from);
+        if self.setup.settings.read_repair != ReadRepair::Blocking {
             return self.decide(at, id, Outcome::Ok, merged);
         }
+        let dead = set_of(replicas) & self.considered_dead_by(op.coordinator);
+        let Some(quorum) = self.quorum_to_repair(op, dead) else {
+            if let Some(op) = self.op_mut(id) {
+                op.missing = dead;
+            }
+            return self.decide(at, id, Outcome::Unavailable, Rc::default());
+        };
+        if stale == 0 {
+            return self.decide(at, id, Outcome::Ok, merged);
+        }
+        let stale = quorum & (stale | !op.counted);
+        let others = set_of(replicas) & !quorum & !dead;
         if let Some(op) = self.op_mut(id) {
-            (op.phase, op.repairing, op.versions) = (Phase::Repairing, stale, merged.clone());
+            op.phase = Phase::Repairing;
+            op.repairs_needed = stale.count_ones() as u8;
+            op.versions = merged;
         }
-        for node in members(stale) {
-            self.stats.repairs += 1;
-            self.send(at, id, MessageKind::Repair, (Place::Node(by), Place::Node(node)), merged.clone());
-        }
+        self.send_repairs(at, id, stale);
         self.log_repairing(at, id);
+        if let Some(delay) = self.speculation_delay()
+            && self.setup.settings.replicas_asked == ReplicasAsked::Needed
+        {
+            self.schedule_for_op(at + delay, id, Due::RepairOthers(id, others));
+        }
     }
 
-    /// A replica confirms a blocking read repair. Every stale replica whose answer counted must confirm, as in
-    /// Cassandra since 4.0.
+    /// The replicas that must have what a read returns. After a digest mismatch, Cassandra replaces those that it has
+    /// found dead since they answered; `None` if too few are left.
+    fn quorum_to_repair(&self, op: &Op, dead: NodeSet) -> Option<NodeSet> {
+        if !op.is_rereading || self.has_stand_ins() {
+            return Some(op.counted);
+        }
+        let candidates = members(op.counted).chain(self.replicas(op.key).iter().copied());
+        let alive = Vec::from_iter(candidates.filter(|node| !has(dead, *node)));
+        Some(self.just_enough(op.kind, op.key, op.coordinator, &alive))
+            .filter(|quorum| self.lacking(op.kind, op.key, op.coordinator, *quorum) == 0)
+    }
+
+    fn send_repairs(&mut self, at: Micros, id: OpId, nodes: NodeSet) {
+        let Some(op) = self.op_mut(id) else { return };
+        op.repairing |= nodes;
+        let by = op.coordinator;
+        let versions = op.versions.clone();
+        for node in members(nodes) {
+            self.stats.repairs += 1;
+            self.send(at, id, MessageKind::Repair, (Place::Node(by), Place::Node(node)), versions.clone());
+        }
+    }
+
+    /// A repair that is not confirmed in time also goes to the replicas outside the read's quorum, as in Cassandra.
+    pub(super) fn repair_others(&mut self, at: Micros, id: OpId, mut others: NodeSet) {
+        let Some(op) = self.op(id).filter(|op| op.phase == Phase::Repairing) else { return };
+        if self.is_local(OpKind::Read) {
+            others &= self.nodes_of_dc(self.dc(op.coordinator));
+        }
+        if others != 0 {
+            self.send_repairs(at, id, others);
+            self.log_speculation(at, id, "repairs", others);
+        }
+    }
+
+    /// A replica confirms a blocking read repair. The read needs one confirmation for each stale answer that counted.
     pub(super) fn repaired(&mut self, at: Micros, id: OpId, from: NodeId) {
         let Some(op) = self.op_mut(id) else { return };
         op.repairing &= !(1 << from);
-        if op.phase == Phase::Repairing && op.repairing == 0 {
+        op.repairs_needed = op.repairs_needed.saturating_sub(1);
+        if op.phase == Phase::Repairing && op.repairs_needed == 0 {
+            op.repairing = 0;
             let versions = op.versions.clone();
             self.decide(at, id, Outcome::Ok, versions);
         }
@@ -408,13 +475,12 @@ impl World {
         let (by, kind, key, waiting) = (op.coordinator, op.kind, op.key, op.waiting);
         let unhinted = op.past_hint_window | 1 << by;
         let sent = op.messages.iter().find(|message| message.is_write()).map(|message| message.versions.clone());
-        if matches!(op.phase, Phase::Orphaned) || !self.is_up(by) {
+        if matches!(op.phase, Phase::Orphaned) || !self.is_up(by) || kind == OpKind::Write && op.is_forgotten {
             return;
         }
         if matches!(op.phase, Phase::Gathering | Phase::Comparing | Phase::Repairing) {
-            // At the level ANY, the hints that are written below make the write succeed, as in Cassandra.
-            let is_hinted = self.is_hint_enough(kind) && waiting & set_of(self.replicas(key)) & !unhinted != 0;
-            self.decide(at, id, if is_hinted { Outcome::Ok } else { Outcome::Timeout }, Rc::default());
+            let outcome = if self.always_succeeds(kind) { Outcome::Ok } else { Outcome::Timeout };
+            self.decide(at, id, outcome, Rc::default());
         }
         match kind {
             OpKind::Write => {
@@ -453,10 +519,16 @@ impl World {
 
     /// A crashed coordinator forgets its unfinished operations.
     pub(super) fn orphan_operations(&mut self, by: NodeId) {
-        for op in &mut self.ops {
-            if op.coordinator == by && matches!(op.phase, Phase::Gathering | Phase::Comparing | Phase::Repairing) {
-                Rc::make_mut(op).phase = Phase::Orphaned;
+        for op in self.ops.iter_mut().filter(|op| op.coordinator == by && op.received.is_some() && op.pending > 0) {
+            let op = Rc::make_mut(op);
+            op.is_forgotten = true;
+            if matches!(op.phase, Phase::Gathering | Phase::Comparing | Phase::Repairing) {
+                op.phase = Phase::Orphaned;
             }
         }
     }
+}
+
+fn look_alike(a: &[Entry], b: &[Entry]) -> bool {
+    a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.looks_like(b))
 }

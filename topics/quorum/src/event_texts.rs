@@ -153,10 +153,10 @@ impl World {
         let text = match (reply.counted, op.decided.is_some()) {
             (true, _) => format!("{by} has {}.", self.answers_text(op)),
             (false, true) => format!("Too late to count: {by} has already answered {}.", self.naming.client(op.client)),
-            (false, false) if op.phase == Phase::Gathering && level == Level::EachQuorum => {
+            (false, false) if matches!(op.phase, Phase::Gathering | Phase::Comparing) && level == Level::EachQuorum => {
                 format!("{by} has its quorum in that data centre already.")
             }
-            (false, false) if op.phase == Phase::Gathering => {
+            (false, false) if matches!(op.phase, Phase::Gathering | Phase::Comparing) => {
                 format!("{} counts only answers from {by}’s data centre.", level.name())
             }
             (false, false) => format!("{by} already has enough answers."),
@@ -164,14 +164,21 @@ impl World {
         self.log_event(at, head, text, Tone::Plain, Some(op_subject(id)));
     }
 
-    pub(super) fn log_speculation(&mut self, at: Micros, id: OpId, next: NodeId) {
+    pub(super) fn log_speculation(&mut self, at: Micros, id: OpId, verb: &str, nodes: NodeSet) {
         let Some(op) = self.own_op(id) else { return };
-        let head = format!("{} asks {} as well.", self.naming.node(op.coordinator), self.naming.node(next));
+        let head = format!("{} {verb} {} as well.", self.naming.node(op.coordinator), self.naming.nodes(nodes));
         let text = format!(
             "Speculative retry: after {} ms there are still too few answers.",
             self.setup.settings.speculative_retry_after.0
         );
         self.log_event(at, head, text, Tone::Plain, Some(op_subject(id)));
+    }
+
+    pub(super) fn log_discarded(&mut self, at: Micros, id: OpId, write: &Message) {
+        let Some(replica) = self.own_op(id).and(write.replica()) else { return };
+        let head = format!("{} discards {}.", self.naming.node(replica), self.naming.versions(&write.versions));
+        let text = "Cassandra drops a write that arrives after its timeout.".into();
+        self.log_event(at, head, text, Tone::Warn, Some(op_subject(id)));
     }
 
     pub(super) fn log_mismatch(&mut self, at: Micros, id: OpId) {
@@ -225,6 +232,7 @@ impl World {
                     .collect();
                 format!("{}.", has.join(", "))
             }
+            Some(Outcome::Timeout) if op.repairing != 0 => "The read repair was not confirmed in time.".into(),
             Some(Outcome::Timeout) => {
                 format!("{by} has {} after {} ms.", self.answers_text(op), self.setup.settings.timeout.0)
             }
@@ -264,7 +272,11 @@ impl World {
             Some(Outcome::Timeout) => Tone::Warn,
             _ => Tone::Bad,
         };
+        let has_hint = self.node(op.coordinator).is_some_and(|node| node.hints.iter().any(|hint| hint.key == op.key));
         let text = match op.outcome {
+            Some(Outcome::Ok) if op.counted == 0 && !has_hint => {
+                "No replica has acknowledged it, and there is no hint. ANY reports success all the same.".into()
+            }
             Some(Outcome::Ok) if op.kind == OpKind::Write && op.counted == 0 => {
                 format!(
                     "Only a hint is stored, and no replica has {} yet. The write took {took} ms.",

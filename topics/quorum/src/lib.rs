@@ -16,6 +16,9 @@ mod picture;
 mod promise;
 mod readouts;
 mod replica;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod script;
 mod settings;
 mod study;
 mod subjects;
@@ -91,14 +94,17 @@ impl Explainer for World {
             "A message’s delay includes the work it causes. Nodes have no queues, so load does not make them slower.",
             "Random operations come as a Poisson process: a client does not wait for one operation to end before it begins the next.",
             "A client and its coordinator are 1 ms apart, and a client stays on the side of a partition where its node is.",
-            "Failure detection has one rule: a node that is silent for the set time is considered dead until it is heard from again. Heartbeats are not simulated one by one, and none is lost. Cassandra’s nodes gossip heartbeats, and its failure detector adapts to their usual delays. A Dynamo node judges only by the answers that it gets itself.",
+            "Failure detection has one rule: a node that is silent for the set time is considered dead until it is heard from again. Heartbeats are not simulated one by one, and none is lost. With Cassandra’s consistency levels, gossip takes them around a cut link. Cassandra’s detector adapts to their usual delays, and takes about 20 s. A Dynamo node judges only by the answers that it gets itself.",
             "A client tries another coordinator only if the first one refuses the connection. If the first one does not answer, the client reports a timeout, and asks another node next time. A real driver may retry by itself. If its data centre is down, a client turns to another one, which Cassandra’s drivers do not by default.",
             "A replica acknowledges a write when it is safe on its disk. By default, Cassandra acknowledges first, and flushes its log every 10 s, so a power cut on all replicas of the write quorum can lose the write.",
             "If a read asks only some replicas, its coordinator prefers itself, then its data centre, then the next nodes of the ring. Cassandra’s snitch would learn to avoid a slow replica.",
-            "Blocking read repair writes to the stale replicas among those that answered, as in Cassandra since 4.0. But if one of them does not confirm, no other replica is tried.",
-            "A node keeps one hint for each replica and key, and tries to deliver it every 50 ms. Values are whole: there are no columns.",
+            "Blocking read repair writes to the stale replicas among those that answered, as in Cassandra since 4.0. The speculative retry also stands for Cassandra’s additional_write_policy, after which other replicas are repaired.",
+            "A node keeps one hint for each replica and key, and tries to deliver it every 50 ms (Cassandra: 10 s). A key is one cell: there are no rows or columns.",
+            "A coordinator sends a write to each replica itself. Cassandra sends it to one random replica in each other data centre, which passes it on. If that relay has crashed unnoticed, its whole centre misses the write.",
+            "Coordinators set the timestamps. Cassandra’s Java driver sets them on the client, so there the clients’ clocks matter.",
+            "A node with an empty disk rejoins at once. In Cassandra, it must join as a replacement, which first copies its data from other replicas.",
             "Days pass only when you let them, and all other times are milliseconds. A day waits for the operations under way, and your next actions wait for the days. A replica that has been out of reach since the day before gets no new hints (Cassandra: after three hours). A hint expires with the grace period.",
-            "A tombstone is purged on the day that its grace period ends. Cassandra purges it at some later compaction, or with only_purge_repaired_tombstones only after an incremental repair. A scheduled repair takes no days, and fails for a key whose replicas do not all reach each other.",
+            "A tombstone is purged on the day that its grace period ends. Cassandra’s reads ignore it from then on, but it stays until a compaction, and a repair may still spread it. With only_purge_repaired_tombstones, it counts until an incremental repair. A scheduled repair takes no days, and fails for a key whose replicas do not all reach each other.",
             "Vector clocks are dotted version vectors, as in Riak, but a coordinator need not be a replica, and only the first nine nodes coordinate. A write replaces what its client has read, and what that client wrote before through the same coordinator. In Riak, the latter would stay as a sibling.",
             "Each write sets a price one dollar higher than the write before it. Replicas compare timestamps or clocks, not prices. In links, Ann is client 1 and the mug is the key x.",
             "Clients have Lamport clocks, too, and their messages carry them.",
@@ -130,6 +136,24 @@ impl Explainer for World {
             Correction {
                 what: "a read fails the checks of consistency if a clock hides an acknowledged write from it",
                 touches: &["skew", "resolve=lamport"],
+            },
+            Correction {
+                what: "with Cassandra’s levels, nodes discard late writes, gossip around a cut link, and count replicas that have no node",
+                touches: &["wl", "rl"],
+            },
+            Correction { what: "a write at ANY succeeds even if nothing is stored", touches: &["wl=any"] },
+            Correction {
+                what: "digest mismatches and speculative retries work as in Cassandra",
+                touches: &["digest=on", "spec"],
+            },
+            Correction {
+                what: "a delete beats a write with the same timestamp, and an expired tombstone protects nothing after a restart",
+                touches: &["delete"],
+            },
+            Correction { what: "a failure is detected by the next day", touches: &["wait"] },
+            Correction {
+                what: "a crashed node forgets the hints that it had yet to write, and how long its peers were down",
+                touches: &["hints=on"],
             },
         ],
     };

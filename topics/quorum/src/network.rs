@@ -146,7 +146,20 @@ impl World {
             self.stats.bytes += u64::from(bytes);
         }
         let clock = self.advance_clock(from, 0);
-        Message { op, kind, from, to, sent: at, arrives: at + delay, lost, key, versions, bytes, clock }
+        Message {
+            op,
+            kind,
+            from,
+            to,
+            sent: at,
+            arrives: at + delay,
+            lost,
+            key,
+            versions,
+            bytes,
+            clock,
+            is_reread: false,
+        }
     }
 
     /// Sends a message of an operation.
@@ -156,7 +169,7 @@ impl World {
         let lands = message.lost.is_none().then_some(message.arrives);
         let Some(op) = self.op_mut(id) else { return };
         let place = op.messages.len() as u16;
-        op.messages.push(message);
+        op.messages.push(Message { is_reread: op.is_rereading, ..message });
         if let Some(arrives) = lands {
             op.pending += 1;
             self.queue.schedule(arrives, Due::Arrive(id, place));
@@ -189,7 +202,7 @@ impl World {
         }
     }
 
-    /// Delivers a message of an operation. Returns `None` if the message was lost or its receiver is down.
+    /// Delivers a message of an operation. Returns `None` if it was lost or discarded, or its receiver is down.
     pub(super) fn deliver(&mut self, at: Micros, id: OpId, place: u16) -> Option<Message> {
         let op = self.op_mut(id)?;
         op.pending = op.pending.saturating_sub(1);
@@ -197,7 +210,12 @@ impl World {
         if message.lost.is_some() {
             return None;
         }
-        if as_node(message.to).is_some_and(|node| !self.is_up(node)) {
+        let is_down = as_node(message.to).is_some_and(|node| !self.is_up(node));
+        let is_discarded = !is_down && self.setup.settings.has_named_level() && self.is_late_write(&message);
+        if is_discarded {
+            self.log_discarded(at, id, &message);
+        }
+        if is_down || is_discarded {
             if let Some(message) = self.op_mut(id).and_then(|op| op.messages.get_mut(usize::from(place))) {
                 message.lost = Some(at);
             }
@@ -208,6 +226,12 @@ impl World {
         }
         self.advance_clock(message.to, message.clock);
         Some(message)
+    }
+
+    /// Whether a write is older than the timeout when it arrives. A coordinator's own replica is exempt.
+    pub(super) fn is_late_write(&self, message: &Message) -> bool {
+        let is_write = message.is_write() || message.kind == MessageKind::Repair;
+        is_write && message.from != message.to && message.arrives >= message.sent + self.timeout()
     }
 
     pub(super) fn deliver_in_background(&mut self, at: Micros, id: u32) -> Option<Message> {
@@ -259,6 +283,25 @@ impl World {
         (0..self.nodes.len() as NodeId).filter(|to| !self.reaches(from, *to)).fold(0, |set, to| set | 1 << to)
     }
 
+    /// The nodes whose heartbeats reach this one. Cassandra's gossip takes them around a cut link.
+    fn heard_by(&self, node: NodeId) -> NodeSet {
+        let all: NodeSet = (1 << self.nodes.len()) - 1;
+        let mut heard = 1 << node;
+        loop {
+            let further = members(heard).fold(heard, |set, peer| set | all & !self.unreachable_from(peer));
+            if further == heard || !self.setup.settings.has_named_level() {
+                return further;
+            }
+            heard = further;
+        }
+    }
+
+    /// Whether only gossip has brought news of a dead peer so far. It counts as alive again when it answers itself.
+    fn awaits_echo(&self, a: NodeId, b: NodeId) -> bool {
+        let is_under_way = |(_, due): (Micros, &Due)| matches!(*due, Due::HeardAgain(to, from) if (to, from) == (a, b));
+        self.node(a).is_some_and(|node| has(node.dead, b)) && !self.queue.iter().any(is_under_way)
+    }
+
     /// Updates failure detection after connectivity changes. For each pair of nodes, records when contact was lost and
     /// schedules the detection timeout. Individual heartbeats are not simulated.
     pub(super) fn update_silence(&mut self, at: Micros) {
@@ -273,19 +316,20 @@ impl World {
         if suspect == 0 {
             return;
         }
+        let mut has_new_silence = false;
         for a in 0..n {
+            let heard = self.heard_by(a);
             for b in 0..n {
                 if b == a || !self.is_up(a) {
                     continue;
                 }
-                let heard = self.reaches(b, a);
                 let silent = self.node(a).and_then(|node| node.silent.get(usize::from(b)).copied().flatten());
-                match (heard, silent) {
+                match (has(heard, b), silent) {
                     (false, None) => {
                         self.set_silent(a, b, Some(at));
-                        self.queue.schedule(at + suspect, Due::Suspect(a, b));
+                        has_new_silence = true;
                     }
-                    (true, Some(_)) => {
+                    (true, _) if silent.is_some() || self.awaits_echo(a, b) => {
                         self.set_silent(a, b, None);
                         let far = if self.far_apart(a, b) { self.setup.settings.data_centre_delay.micros() } else { 0 };
                         let delay = self.setup.legs.w.sample(&mut self.random.heartbeat).max(1);
@@ -294,6 +338,9 @@ impl World {
                     _ => {}
                 }
             }
+        }
+        if has_new_silence {
+            self.queue.schedule(at + suspect, Due::Suspect);
         }
     }
 
@@ -304,28 +351,14 @@ impl World {
         }
     }
 
-    /// Node `a` marks node `b` as dead after the failure detection timeout. Also handles every other pair of nodes
-    /// whose timeout expires at the same time.
-    pub(super) fn suspect(&mut self, at: Micros, a: NodeId, b: NodeId) {
-        let mut pairs = vec![(a, b)];
-        self.queue.retain(|when, due| match due {
-            Due::Suspect(a, b) if when == at => {
-                pairs.push((*a, *b));
-                false
-            }
-            _ => true,
-        });
-        let suspect = self.setup.settings.dead_after.micros();
+    /// Each node marks the peers as dead that have been silent since this time, or longer.
+    pub(super) fn suspect(&mut self, at: Micros, silent_since: Micros) {
         // Log a single event when several nodes mark the same peers as dead at the same time.
         let mut announced: Vec<(NodeSet, NodeSet)> = Vec::new();
         for a in 0..self.nodes.len() as NodeId {
             let Some(node) = self.nodes.get_mut(usize::from(a)).filter(|node| node.up) else { continue };
-            let silent_too_long =
-                |b: NodeId| node.silent.get(usize::from(b)).copied().flatten().is_some_and(|t| t + suspect == at);
-            let dead = pairs
-                .iter()
-                .filter(|pair| pair.0 == a && silent_too_long(pair.1))
-                .fold(0, |set, pair| set | 1 << pair.1);
+            let silent = node.silent.iter().enumerate().filter(|(_, since)| since.is_some_and(|it| it <= silent_since));
+            let dead = silent.fold(0, |set, (peer, _)| set | 1 << peer);
             let fresh = dead & !node.dead;
             node.dead |= fresh;
             match announced.iter_mut().find(|event| event.1 == fresh) {
@@ -355,6 +388,8 @@ impl World {
         let Some(node) = self.nodes.get_mut(usize::from(id)) else { return };
         node.dead = 0;
         node.silent.iter_mut().for_each(|silent| *silent = None);
+        // Only the hints on its disk tell the node for how long a peer has been away.
+        node.past_hint_window &= node.hints.iter().fold(0, |set, hint| set | 1 << hint.owner);
         let hints = !node.hints.is_empty();
         self.update_silence(at);
         if hints {
@@ -363,7 +398,10 @@ impl World {
         for client in self.clients.iter_mut().filter(|client| client.home == id) {
             client.coordinator = id;
         }
-        self.keys().for_each(|key| self.watch_resurrection(at, key));
+        for key in self.keys() {
+            self.purge_tombstones(at, key);
+            self.watch_resurrection(at, key);
+        }
     }
 
     pub fn local_time(&self, id: NodeId, at: Micros) -> u64 {

@@ -51,7 +51,7 @@ impl World {
     /// The worst case for a write and a read of a key, given the data centres of their coordinators.
     pub fn overlap(&self, key: KeyId, writer_dc: usize, reader_dc: usize) -> Overlap {
         let (write, read, spread) = (self.setup.write_level, self.setup.read_level, self.replicas_per_dc(key));
-        let is_impossible = |(kind, dc): &(OpKind, usize)| !self.level(*kind).satisfied(&spread, &spread, *dc);
+        let is_impossible = |(kind, dc): &(OpKind, usize)| !self.is_met(*kind, key, spread, *dc);
         let refused = [(OpKind::Write, writer_dc), (OpKind::Read, reader_dc)].into_iter().find(is_impossible);
         let common_dc = match (self.is_local(OpKind::Write), self.is_local(OpKind::Read)) {
             (true, true) if writer_dc == reader_dc => Some(writer_dc),
@@ -62,14 +62,14 @@ impl World {
         let is_in_pool = |node: &NodeId| common_dc.is_none_or(|dc| self.dc(*node) == dc);
         let replicas = self.replicas(key).iter().copied().filter(is_in_pool).count() as u8;
         let needed = |level: Level, dc: usize| match common_dc {
-            Some(_) => level.needed(&[replicas], 0),
-            None => level.needed(&spread, dc),
+            Some(common) => level.needed(&[self.factors(level, key)[common]], 0),
+            None => level.needed(&self.factors(level, key), dc),
         };
         let (n, pool) = match self.has_stand_ins() {
             true => ((0..self.nodes.len() as NodeId).filter(is_in_pool).count() as u8, Pool::WithStandIns),
             false => (replicas, common_dc.map_or(Pool::Replicas, Pool::DataCentre)),
         };
-        let w = if self.is_hint_enough(OpKind::Write) { 0 } else { needed(write, writer_dc) };
+        let w = if self.always_succeeds(OpKind::Write) { 0 } else { needed(write, writer_dc) };
         Overlap { w, r: needed(read, reader_dc), n, pool, refused: refused.map(|(kind, _)| kind) }
     }
 
@@ -104,9 +104,9 @@ impl World {
         let survives = |key: KeyId, lost: usize| {
             let spread = self.replicas_per_dc(key);
             let alive: PerDataCentre = std::array::from_fn(|dc| if dc == lost { 0 } else { spread[dc] });
-            centres().all(|dc| dc == lost || self.level(kind).satisfied(&alive, &spread, dc))
+            centres().all(|dc| dc == lost || self.is_met(kind, key, alive, dc))
         };
-        self.is_hint_enough(kind) || self.keys().all(|key| centres().all(|lost| survives(key, lost)))
+        self.always_succeeds(kind) || self.keys().all(|key| centres().all(|lost| survives(key, lost)))
     }
 
     pub fn has_stand_ins(&self) -> bool {
@@ -114,9 +114,14 @@ impl World {
         settings.sloppy_quorum && !settings.dead_after.is_zero() && self.nodes.len() > settings.replication_factor()
     }
 
-    /// Only the consistency level ANY accepts a hint in place of an acknowledgement.
-    pub fn is_hint_enough(&self, kind: OpKind) -> bool {
-        self.level(kind) == Level::Any && self.setup.settings.hinted_handoff
+    /// The level ANY accepts a hint in place of an acknowledgement. At the timeout, it succeeds even without one.
+    pub fn always_succeeds(&self, kind: OpKind) -> bool {
+        self.level(kind) == Level::Any
+    }
+
+    /// Whether these answers are enough for a coordinator in this data centre.
+    fn is_met(&self, kind: OpKind, key: KeyId, answers: PerDataCentre, dc: usize) -> bool {
+        self.level(kind).satisfied(&answers, &self.factors(self.level(kind), key), dc)
     }
 
     /// Whether the level ignores the answers of other data centres, and there are such centres.
@@ -135,16 +140,18 @@ impl World {
 
     /// How many answers a coordinator in this data centre waits for.
     pub fn needed(&self, kind: OpKind, key: KeyId, dc: usize) -> u8 {
-        self.level(kind).needed(&self.replicas_per_dc(key), dc)
+        self.level(kind).needed(&self.factors(self.level(kind), key), dc)
     }
 
     /// The same in words, which also say where the answers must come from: “2”, “2 in centre 1”, “2 in each centre”.
     pub fn needed_text(&self, kind: OpKind, key: KeyId, dc: usize) -> String {
-        let (needed, spread) = (self.needed(kind, key, dc), self.replicas_per_dc(key));
+        let (needed, spread) = (self.needed(kind, key, dc), self.factors(self.level(kind), key));
         let centres = self.setup.settings.data_centres;
         let is_even = spread.iter().take(centres).all(|replicas| *replicas == spread[0]);
         match () {
-            () if self.is_hint_enough(kind) => format!("{needed} or a hint"),
+            () if self.always_succeeds(kind) => {
+                ["1 or ", if self.setup.settings.hinted_handoff { "a hint" } else { "a timeout" }].concat()
+            }
             () if self.is_local(kind) => format!("{needed} in centre {}", dc + 1),
             () if self.waits_for_each_dc(kind) && is_even => format!("{} in each centre", level::quorum(spread[0])),
             () if self.waits_for_each_dc(kind) => format!("{needed} across the centres"),
@@ -167,12 +174,12 @@ impl World {
     }
 
     pub(crate) fn lacking(&self, kind: OpKind, key: KeyId, by: NodeId, answered: NodeSet) -> u8 {
-        self.level(kind).lacking(&self.count_per_dc(answered), &self.replicas_per_dc(key), self.dc(by))
+        self.level(kind).lacking(&self.count_per_dc(answered), &self.factors(self.level(kind), key), self.dc(by))
     }
 
     /// How far an operation has come: “1 of 2 answers”, or for EACH_QUORUM “a quorum in 1 of 2 centres”.
     pub fn answers_text(&self, op: &Op) -> String {
-        let (answers, spread) = (self.count_per_dc(op.counted), self.replicas_per_dc(op.key));
+        let (answers, spread) = (self.count_per_dc(op.counted), self.factors(self.level(op.kind), op.key));
         if self.waits_for_each_dc(op.kind) {
             let centres = || spread.iter().zip(answers).filter(|(replicas, _)| **replicas > 0);
             let done = centres().filter(|(replicas, answers)| *answers >= level::quorum(**replicas)).count();

@@ -51,11 +51,14 @@ impl World {
     }
 
     /// A node receives a read and answers it.
-    pub(super) fn answer_read(&mut self, at: Micros, id: OpId, digest: bool, from: NodeId, to: NodeId) {
+    pub(super) fn answer_read(&mut self, at: Micros, id: OpId, request: &Message, from: NodeId, to: NodeId) {
         let Some(key) = self.op(id).map(|op| op.key) else { return };
         let held = self.readable_versions(to, key);
-        let kind = if digest { MessageKind::Digest } else { MessageKind::Response };
+        let kind = if request.kind == MessageKind::DigestRead { MessageKind::Digest } else { MessageKind::Response };
         self.send(at, id, kind, (Place::Node(to), Place::Node(from)), held);
+        if let Some(response) = self.op_mut(id).and_then(|op| op.messages.last_mut()) {
+            response.is_reread = request.is_reread;
+        }
     }
 
     /// Keeps a hint: a write for a replica that cannot be reached. There is one hint for each replica and key, and

@@ -4,7 +4,7 @@ use crate::import::{self, Data};
 use crate::model::level::Level;
 use crate::model::pbs::{Fitted, Legs};
 use crate::model::version;
-use crate::types::{MOST_DATA_CENTRES, MOST_NODES};
+use crate::types::{MOST_DATA_CENTRES, MOST_NODES, PerDataCentre};
 use explainer::{Assignment, Kind, Millis, Percent, RealDefaults, RealName, SettingRules};
 use serde::{Deserialize, Serialize};
 use sim::latency::Delay;
@@ -152,7 +152,7 @@ explainer::settings! {
         #[setting("r", "Read quorum R", Kind::linear(1, LARGEST_QUORUM as i64))]
         read_quorum: usize = 2,
         /// How many replicas must acknowledge a write, given as a Cassandra consistency level such as QUORUM. Overrides
-        /// the write quorum W.
+        /// the write quorum W. With a named level, nodes also gossip and discard late writes, as Cassandra’s do.
         #[setting("wl", "Write consistency level")]
         write_level: WriteLevel = WriteLevel::Count,
         /// How many replicas must answer a read, given as a Cassandra consistency level such as QUORUM. Overrides the
@@ -185,11 +185,12 @@ explainer::settings! {
         /// Vector clocks (dotted version vectors) keep both if neither write knew of the other.
         #[setting("resolve", "Conflict resolution")]
         conflict_resolution: ConflictResolution = ConflictResolution::LastWriteWins,
-        /// How far the clock of node B is ahead of the other nodes’ clocks, in ms.
+        /// How far the clock of node B is ahead of the other nodes’ clocks, in ms. Coordinators set the timestamps
+        /// here; Cassandra’s Java driver uses the client’s clock.
         #[setting("skew", "Clock skew of node B", Kind::linear(0, 2_000))]
         clock_skew: Millis = 0,
         /// Whether a read also sends the newest version to replicas that have an older one. In the background: after
-        /// the read has returned. Blocking: before it returns.
+        /// the read has returned. Blocking: before it returns, which is Cassandra’s default.
         #[setting("repair", "Read repair")]
         read_repair: ReadRepair = ReadRepair::Off,
         /// Whether a read asks all N replicas and takes the first R answers, or asks only R replicas.
@@ -305,9 +306,11 @@ impl SettingRules for Settings {
         let n = self.replication_factor();
         let copies = if n == 1 { "1 replica".to_string() } else { format!("{n} replicas") };
         if self.matters(Setting::Replicas) && n < self.replicas {
+            let levels =
+                if self.has_named_level() { " Cassandra’s levels still count the missing ones." } else { "" };
             all.push((
                 Setting::Replicas,
-                format!("There are only {n} nodes, so each key has {copies} and not {}.", self.replicas),
+                format!("There are only {n} nodes, so each key has {copies} and not {}.{levels}", self.replicas),
             ));
         }
         if self.node_count() > self.nodes {
@@ -377,7 +380,7 @@ impl SettingRules for Settings {
             Setting::DigestReads.to(true),
             Setting::SpeculativeRetryAfter.to(5),
             Setting::HintedHandoff.to(true),
-            Setting::DeadAfter.to(2_000),
+            Setting::DeadAfter.to(20_000),
         ];
         let like_riak = vec![
             Setting::Delays.to(MessageDelays::LinkedInSsd),
@@ -489,8 +492,24 @@ impl Settings {
 
     /// How many replicas a read and a write wait for if there is a single data centre.
     pub fn needs(&self) -> (u8, u8) {
-        let all = [self.replication_factor() as u8];
-        (self.level_of_reads().needed(&all, 0), self.level_of_writes().needed(&all, 0))
+        let needed = |level: Level| {
+            let factors = self.factors(level, [self.replication_factor() as u8, 0, 0]);
+            level.needed(&[factors.iter().sum()], 0)
+        };
+        (needed(self.level_of_reads()), needed(self.level_of_writes()))
+    }
+
+    /// The replication factors that a level counts from. Cassandra's levels include the replicas that have no node.
+    pub(crate) fn factors(&self, level: Level, mut placed: PerDataCentre) -> PerDataCentre {
+        if self.replicas_per_dc == 0 && !matches!(level, Level::Count(_)) {
+            (self.nodes..self.replicas).for_each(|unplaced| placed[unplaced % self.data_centres] += 1);
+        }
+        placed
+    }
+
+    /// With one of Cassandra's consistency levels, the nodes also gossip, and discard late writes.
+    pub(crate) fn has_named_level(&self) -> bool {
+        self.write_level != WriteLevel::Count || self.read_level != ReadLevel::Count
     }
 
     /// How many replicas each key has in all data centres together: no more than there are nodes.

@@ -190,8 +190,7 @@ impl Grid {
         }
         // A per-data-centre consistency level has no equivalent (R, W) pair, so no grid cell matches the current
         // settings.
-        let named = settings.write_level != WriteLevel::Count || settings.read_level != ReadLevel::Count;
-        let own = if named && settings.data_centres > 1 { (0, 0) } else { settings.needs() };
+        let own = if settings.has_named_level() && settings.data_centres > 1 { (0, 0) } else { settings.needs() };
         let past_last_action = Millis(last_action_ms + SHORTEST_LOAD.0 / 2);
         settings.load_duration = settings.load_duration.max(past_last_action).clamp(SHORTEST_LOAD, LONGEST_LOAD);
         settings.write_level = WriteLevel::Count;

@@ -105,6 +105,8 @@ pub struct Message {
     pub bytes: u32,
     /// The sender's Lamport clock.
     pub clock: u32,
+    /// Whether the message belongs to a read's second round, which follows a digest mismatch.
+    pub is_reread: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -183,8 +185,14 @@ pub struct Op {
     /// The replicas whose answers counted towards R or W.
     pub counted: NodeSet,
     pub replies: Vec<Reply>,
-    /// The replicas that must still confirm a blocking read repair.
+    /// The replicas that have not confirmed a blocking read repair, while the read waits for it.
     pub repairing: NodeSet,
+    /// How many of those must still confirm: all, unless a speculative retry has sent more repairs.
+    pub repairs_needed: u8,
+    /// Whether a digest mismatch has made the read ask again. The first round's answers then no longer count.
+    pub is_rereading: bool,
+    /// Whether the coordinator has crashed since it received the request. It then writes no hints at the timeout.
+    pub is_forgotten: bool,
     /// The operation's messages, in the order in which they were sent.
     pub messages: Vec<Message>,
     /// How many messages and timers of the operation are still scheduled.

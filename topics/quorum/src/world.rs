@@ -115,11 +115,14 @@ pub(super) enum Due {
     Expire(OpId),
     GiveUp(OpId, u8),
     Speculate(OpId),
+    /// A blocking read repair has waited as long as a speculative retry does. These replicas could help out.
+    RepairOthers(OpId, NodeSet),
     /// A client starts a random operation.
     Invoke(ClientId),
     /// It is time to log a summary of the random operations.
     Summary,
-    Suspect(NodeId, NodeId),
+    /// A silence may have lasted long enough for the failure detector.
+    Suspect,
     HeardAgain(NodeId, NodeId),
     Replay(NodeId),
     AntiEntropy,
@@ -305,37 +308,7 @@ impl Simulation for World {
 
     fn advance(&mut self, to: Micros) {
         while let Some((at, due)) = self.queue.pop(to) {
-            match due {
-                Due::Arrive(id, place) => {
-                    if let Some(message) = self.deliver(at, id, place) {
-                        self.handle(at, id, &message);
-                    }
-                    self.drop_if_over(id);
-                }
-                Due::ArriveInBackground(id, leaves) => {
-                    if let Some(message) = self.deliver_in_background(at, id) {
-                        self.handle_background(at, &message, &leaves);
-                    }
-                }
-                Due::Expire(id) => self.timeout_ended(at, id),
-                Due::GiveUp(id, attempt) => {
-                    self.timer_ended(id);
-                    self.give_up(at, id, attempt);
-                    self.drop_if_over(id);
-                }
-                Due::Speculate(id) => {
-                    self.timer_ended(id);
-                    self.speculate(at, id);
-                    self.drop_if_over(id);
-                }
-                Due::Invoke(client) => self.invoke_random(at, client),
-                Due::Summary => self.log_summary(at),
-                Due::Suspect(a, b) => self.suspect(at, a, b),
-                Due::HeardAgain(a, b) => self.heard_again(at, a, b),
-                Due::Replay(node) => self.replay(at, node, false),
-                Due::AntiEntropy => self.anti_entropy_round(at),
-                Due::NextStep => self.take_next_step(at),
-            }
+            self.process(at, due);
         }
     }
 
@@ -431,6 +404,45 @@ impl World {
         ops.chain(self.background.iter().map(|message| &**message)).filter(move |message| message.flying(at))
     }
 
+    pub(super) fn process(&mut self, at: Micros, due: Due) {
+        match due {
+            Due::Arrive(id, place) => {
+                if let Some(message) = self.deliver(at, id, place) {
+                    self.handle(at, id, &message);
+                }
+                self.drop_if_over(id);
+            }
+            Due::ArriveInBackground(id, leaves) => {
+                if let Some(message) = self.deliver_in_background(at, id) {
+                    self.handle_background(at, &message, &leaves);
+                }
+            }
+            Due::Expire(id) => self.timeout_ended(at, id),
+            Due::GiveUp(id, attempt) => {
+                self.timer_ended(id);
+                self.give_up(at, id, attempt);
+                self.drop_if_over(id);
+            }
+            Due::Speculate(id) => {
+                self.timer_ended(id);
+                self.speculate(at, id);
+                self.drop_if_over(id);
+            }
+            Due::RepairOthers(id, others) => {
+                self.timer_ended(id);
+                self.repair_others(at, id, others);
+                self.drop_if_over(id);
+            }
+            Due::Invoke(client) => self.invoke_random(at, client),
+            Due::Summary => self.log_summary(at),
+            Due::Suspect => self.suspect(at, at.saturating_sub(self.setup.settings.dead_after.micros())),
+            Due::HeardAgain(a, b) => self.heard_again(at, a, b),
+            Due::Replay(node) => self.replay(at, node, false),
+            Due::AntiEntropy => self.anti_entropy_round(at),
+            Due::NextStep => self.take_next_step(at),
+        }
+    }
+
     fn handle(&mut self, at: Micros, id: OpId, message: &Message) {
         use MessageKind as Kind;
         match (message.kind, message.from, message.to) {
@@ -443,9 +455,11 @@ impl World {
             (Kind::Ack, Place::Node(from), _) => self.acknowledged(at, id, from),
             (Kind::RepairAck, Place::Node(from), _) => self.repaired(at, id, from),
             (Kind::Read | Kind::DigestRead, Place::Node(from), Place::Node(to)) => {
-                self.answer_read(at, id, message.kind == Kind::DigestRead, from, to);
+                self.answer_read(at, id, message, from, to);
             }
-            (Kind::Response | Kind::Digest, Place::Node(from), _) => {
+            (Kind::Response | Kind::Digest, Place::Node(from), _)
+                if self.op(id).is_some_and(|op| op.is_rereading == message.is_reread) =>
+            {
                 self.replied(at, id, from, message.kind == Kind::Digest, &message.versions);
             }
             _ => {}

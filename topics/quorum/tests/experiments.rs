@@ -95,7 +95,33 @@ fn a_write_at_any_succeeds_with_hints_before_its_replicas_are_considered_dead() 
     let run = |hints| open(&format!("wl=any&n=1&hints={hints}&do=0:crash(1);1ms:write(2,x);0.5s:restart(1)&t=1"));
     assert_eq!(value(&*run("on"), "available"), 100.0);
     assert_eq!(value(&*run("on"), "copies"), 1.0);
-    assert_eq!(value(&*run("off"), "available"), 0.0);
+    // Cassandra reports success without a hint, too.
+    assert_eq!(value(&*run("off"), "available"), 100.0);
+    assert_eq!(value(&*run("off"), "copies"), 0.0);
+}
+
+#[test]
+fn the_log_explains_what_only_cassandra_does() {
+    const REPAIR: &str = "ask=some&digest=on&delay=worst&repair=blocking&timeout=500&\
+                          do=0:cut(1);0:write(1,x);100ms:heal;160ms:read(1,x);199ms:crash(2)";
+    for (run, said) in [
+        ("wl=one&do=0:write(1,x);2ms:hold(2)", "B discards $8."),
+        ("wl=any&suspect=20&do=0:via(1,4);1ms:cut(45);50ms:write(1,x)", "ANY reports success all the same."),
+        ("nodes=3&n=5&wl=all&do=0:write(1,x)", "A would wait for 5, and there are not that many replicas."),
+        (&format!("spec=60&{REPAIR}"), "A repairs C as well."),
+        (REPAIR, "The read repair was not confirmed in time."),
+    ] {
+        let events = open(run).all_events().to_vec();
+        assert!(events.iter().any(|event| event.head == said || event.text.ends_with(said)), "{run}");
+    }
+}
+
+#[test]
+fn quorums_by_number_keep_late_writes_and_do_not_gossip() {
+    assert_eq!(value(&*open("w=1&do=0:write(1,x);2ms:hold(2)&t=0.3"), "copies"), 3.0);
+    assert_eq!(value(&*open("nodes=3&n=5&w=5&do=0:write(1,x)&t=0.1"), "available"), 100.0);
+    let cut = open("w=3&suspect=50&do=1ms:cut-link(1,3);100ms:write(1,x)");
+    assert!(cut.all_events().iter().any(|event| event.head == "A refuses."));
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The laws, and this topic's own tests. `src/lib.rs` includes this module.
 
+mod cassandra;
 mod deletes;
 mod experiments;
 mod generated_log;
@@ -27,10 +28,12 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let clocks_agree = facts.n("skew") == 0 && !facts.did(&["skew"]);
     // With siblings, or with timestamps from clocks that agree, no acknowledged write is replaced by an older one.
     let keeps_order = facts.is("resolve", &["vector"]) || facts.is("resolve", &["lww"]) && clocks_agree;
+    // ANY reports success at its timeout, when only a hint for another node can have saved the write.
+    let may_store_nothing = facts.is("wl", &["any"]) && (facts.is("hints", &["off"]) || n == 1);
     match check {
         "overlap" => strict,
         "strong" | "bounded-staleness" => strict && kept && keeps_order,
-        "durable" => kept && keeps_order,
+        "durable" => kept && keeps_order && !may_store_nothing,
         _ => false,
     }
 }
@@ -45,12 +48,13 @@ fn replicas(facts: &RunFacts) -> i64 {
 /// The number of replicas that a read or write waits for. `None` if the number depends on the data centre.
 fn waits(facts: &RunFacts, level: &str, count: &str) -> Option<i64> {
     let n = replicas(facts);
+    let factor = if facts.n("rf") == 0 { facts.n("n") } else { n };
     Some(match () {
         () if facts.is(level, &["count"]) => facts.n(count).min(n),
         () if facts.is(level, &["one"]) => 1,
         () if facts.is(level, &["two"]) => 2.min(n),
         () if facts.is(level, &["three"]) => 3.min(n),
-        () if facts.is(level, &["quorum"]) => n / 2 + 1,
+        () if facts.is(level, &["quorum"]) => (factor / 2 + 1).min(n),
         () if facts.is(level, &["all"]) => n,
         () => return None,
     })

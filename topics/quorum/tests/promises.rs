@@ -49,8 +49,8 @@ fn sufficient_sets(world: &World, kind: OpKind, dc: usize) -> Vec<NodeSet> {
     let all = (1 << world.nodes.len()) - 1;
     let usable = if world.has_stand_ins() { all } else { crate::set_of(world.replicas(0)) };
     let is_enough = |set: &NodeSet| {
-        world.is_hint_enough(kind)
-            || world.level(kind).satisfied(&world.count_per_dc(*set), &world.replicas_per_dc(0), dc)
+        world.always_succeeds(kind)
+            || world.level(kind).satisfied(&world.count_per_dc(*set), &world.factors(world.level(kind), 0), dc)
     };
     (0..=all).filter(|set| set & !usable == 0).filter(is_enough).collect()
 }

@@ -147,7 +147,8 @@ fn digests_that_differ_are_followed_by_the_versions() {
     let world = run("digest=on&ask=some&nodes=3", MISSED, 600);
     assert_eq!(answer(&world, 2), "$8");
     assert_eq!(sent(&world, 2, MessageKind::DigestRead), 1);
-    assert_eq!(sent(&world, 2, MessageKind::Read), 2);
+    // After the mismatch, both replicas are asked again.
+    assert_eq!(sent(&world, 2, MessageKind::Read), 1 + 2);
     assert_eq!(disks(&world)[2], "nothing");
     let same = run("digest=on&ask=some&nodes=3", &[(10, "write(1,x)"), (220, "read(1,x)")], 600);
     assert_eq!((sent(&same, 2, MessageKind::DigestRead), sent(&same, 2, MessageKind::Read)), (1, 1));

@@ -32,6 +32,10 @@ pub struct Entry {
 impl Entry {
     /// How this entry relates to `other`.
     pub fn relation(&self, other: &Entry) -> Relation {
+        // Of a delete and a write with the same timestamp, the delete wins, as in Cassandra.
+        if self.has_timestamp_of(other) && self.is_tombstone != other.is_tombstone {
+            return self.is_tombstone.cmp(&other.is_tombstone).into();
+        }
         if self.dot.is_none() || other.dot.is_none() {
             let version = |entry: &Entry| Version { value: entry.value, stamp: entry.stamp };
             return version(self).relation(&version(other));
@@ -52,6 +56,15 @@ impl Entry {
     /// What the writer had read; empty without vector clocks.
     pub fn seen(&self) -> Vector {
         if let Stamp::Vector(seen) = self.stamp { seen } else { Vector::default() }
+    }
+
+    /// Whether the entries have the same digest. Tombstones have no value that could tell them apart.
+    pub(crate) fn looks_like(&self, other: &Entry) -> bool {
+        self == other || self.is_tombstone && other.is_tombstone && self.has_timestamp_of(other)
+    }
+
+    fn has_timestamp_of(&self, other: &Entry) -> bool {
+        matches!((self.stamp, other.stamp), (Stamp::Time(own), Stamp::Time(time)) if own == time)
     }
 
     fn knows(&self, other: &Entry) -> bool {

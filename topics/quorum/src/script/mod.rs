@@ -1,0 +1,178 @@
+//! Turns a link into a script for a real Cassandra cluster (see `recorder/`): the faults, the queries, and the delay of
+//! each message. The model's outcomes are kept for the comparison, and never reach the recorder.
+
+mod limits;
+mod trace;
+
+use crate::import::Data;
+use crate::model::level::{self, Level};
+use crate::settings::{ReadRepair, Settings};
+use crate::types::*;
+use crate::world::World;
+use explainer::{Explainer, Player, SettingsSchema, Simulation, revision};
+use link::{Complaint, Link};
+use serde::Serialize;
+use sim::Micros;
+
+#[derive(Default, Serialize)]
+pub struct Script {
+    link: String,
+    nodes: usize,
+    centres: usize,
+    /// For each key, its keyspace's replication factor in each data centre.
+    factors: Vec<PerDataCentre>,
+    timeout_ms: u64,
+    speculate_ms: u64,
+    dead_after_ms: u64,
+    grace_days: u32,
+    repairs_on_read: bool,
+    keeps_hints: bool,
+    events: Vec<(Micros, Event)>,
+    /// In the order of sending, which decides between messages that arrive at the same time.
+    transits: Vec<Transit>,
+    #[serde(skip)]
+    pub operations: Vec<Operation>,
+    /// What the nodes store at the end.
+    #[serde(skip)]
+    pub state: String,
+}
+
+/// What the model did with a query, in the words of the recording.
+pub struct Operation {
+    pub title: String,
+    pub state_before: String,
+    pub requests: String,
+    pub outcome: String,
+}
+
+#[derive(Serialize)]
+#[serde(tag = "is", rename_all = "kebab-case")]
+enum Event {
+    Query {
+        cause: String,
+        node: NodeId,
+        key: KeyId,
+        level: Option<&'static str>,
+        statement: Statement,
+    },
+    /// From now on, these nodes are down and these links are cut.
+    Faults {
+        down: Vec<NodeId>,
+        cut: Vec<(NodeId, NodeId)>,
+    },
+    Wipe {
+        node: NodeId,
+    },
+    /// The first heartbeat after a silence arrives.
+    Heartbeat {
+        node: NodeId,
+        peer: NodeId,
+    },
+    SendHints {
+        cause: String,
+        node: NodeId,
+        peer: NodeId,
+    },
+    Repair {
+        key: KeyId,
+        nodes: Vec<NodeId>,
+    },
+    EndDay,
+    BeginDay,
+}
+
+#[derive(Serialize)]
+#[serde(tag = "is", rename_all = "kebab-case")]
+enum Statement {
+    Read,
+    Write { value: Value, timestamp: Micros },
+    Delete { timestamp: Micros },
+}
+
+/// How the network treats a message, if Cassandra sends it too.
+#[derive(Serialize)]
+struct Transit {
+    cause: String,
+    /// Cassandra's verb.
+    kind: &'static str,
+    sender: NodeId,
+    receiver: NodeId,
+    delay: Micros,
+    /// Whether the setting `loss` takes the message.
+    is_dropped: bool,
+    /// Whether this is a write that arrives, so that its receiver can pass it on in its data centre.
+    can_relay: bool,
+}
+
+impl Script {
+    /// `text` is a URL, its fragment, or only the fragment's query.
+    pub fn of(text: &str) -> Result<Script, String> {
+        let link = read_link(text)?;
+        let player = open(&link)?;
+        let mut settings = Settings::new();
+        (0..Settings::SCHEMA.len()).for_each(|index| settings.set(index, player.setting_value(index)));
+        limits::check_size(&settings)?;
+        let mut world = World::new(&settings, player.seed(), &Data::default());
+        let traced = trace::run(&mut world, &link)?;
+        limits::check_run(&world, &link)?;
+        Ok(Script {
+            link: link::write(&link),
+            nodes: settings.node_count(),
+            centres: settings.data_centres,
+            factors: world.keys().map(|key| world.factors(Level::All, key)).collect(),
+            timeout_ms: settings.timeout.0,
+            speculate_ms: settings.speculative_retry_after.0,
+            dead_after_ms: settings.dead_after.0,
+            grace_days: settings.grace_days,
+            repairs_on_read: settings.read_repair == ReadRepair::Blocking,
+            keeps_hints: settings.hinted_handoff,
+            ..traced
+        })
+    }
+}
+
+fn without_complaints<T>((value, complaints): (T, Vec<Complaint>)) -> Result<T, String> {
+    if complaints.is_empty() {
+        return Ok(value);
+    }
+    Err(Vec::from_iter(complaints.iter().map(|it| format!("{}: {}", it.part, it.why))).join("\n"))
+}
+
+fn open(link: &Link) -> Result<Box<dyn Player>, String> {
+    without_complaints((crate::ENTRY.open)(link))
+}
+
+fn read_link(text: &str) -> Result<Link, String> {
+    let fragment = match text.split_once('#') {
+        Some((_, fragment)) => format!("#{fragment}"),
+        None if text.contains('?') => format!("#/{}", text.trim_start_matches('/')),
+        None => format!("#/quorum?{text}"),
+    };
+    let (link, _) = revision::opened(&World::META, &without_complaints(link::parse(&fragment))?);
+    if link.slug != World::META.slug {
+        return Err("this is no link of the topic quorum; give one that has #/quorum?".into());
+    }
+    if link.versus.is_some() {
+        return Err("vs: the link compares two runs; leave out its vs parts, and give one run at a time".into());
+    }
+    match &link.lesson {
+        Some((slug, number)) if !revision::names_run(&link) => {
+            let lesson = open(&link)?.lessons().iter().find(|lesson| lesson.slug == slug);
+            let step = lesson.and_then(|lesson| lesson.steps.get(number.checked_sub(1)?));
+            step.map(|step| step.link()).ok_or(format!("lesson={slug}.{number}: no such step; see REFERENCE.md"))
+        }
+        _ => Ok(link),
+    }
+}
+
+/// The consistency level that waits for as many replicas as the operation does, if Cassandra has one.
+fn level_name(world: &World, op: &Op) -> Option<&'static str> {
+    let level = world.level(op.kind);
+    if !matches!(level, Level::Count(_)) {
+        return Some(level.name());
+    }
+    let all: u8 = world.factors(Level::All, op.key).iter().sum();
+    let named =
+        [(level::quorum(all), Level::Quorum), (all, Level::All), (1, Level::One), (2, Level::Two), (3, Level::Three)];
+    named.into_iter().find(|(count, _)| *count == world.needed(op.kind, op.key, 0)).map(|(_, level)| level.name())
+}
