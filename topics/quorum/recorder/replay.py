@@ -184,13 +184,15 @@ class Replay:
         if kind == "MUTATION_REQ":
             # A write's delay covers its whole way, through a relay or not.
             origin, sent = self.queries[cause]["node"], self.queries[cause]["at"]
-        unplanned = {"delay": UNPLANNED_DELAY_US, "is_dropped": False, "rank": 0}
+        unplanned = {"delay": UNPLANNED_DELAY_US, "is_dropped": False, "can_relay": True, "rank": 0}
         planned = self.transits[cause, kind, origin, receiver] or [unplanned]
         transit = planned.pop(0) if len(planned) > 1 else planned[0]
-        if not transit["is_dropped"] and (sender, receiver) not in self.faults.cut:
+        arrival = sent + transit["delay"]
+        # A write that was due before its relay got it has met the faults of that earlier moment.
+        was_lost = arrival < self.now_us and not transit["can_relay"]
+        if not (was_lost or transit["is_dropped"] or (sender, receiver) in self.faults.cut):
             self.in_flight.append(packet)
-            arrival = max(sent + transit["delay"], self.now_us)
-            self.schedule(arrival, Priority.MESSAGE, partial(self.deliver, packet), transit["rank"])
+            self.schedule(max(arrival, self.now_us), Priority.MESSAGE, partial(self.deliver, packet), transit["rank"])
 
     def deliver(self, packet: Json) -> None:
         if packet not in self.in_flight:

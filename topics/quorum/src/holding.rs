@@ -15,6 +15,11 @@ const STAGGER: Micros = 3 * MS;
 /// In the worst case: the delay of a write that its level can do without. It ends within the default timeout.
 const SLOW: Micros = 75 * MS;
 
+/// In the worst case: the delay of a write to the last of these replicas, if its level can do without it.
+pub fn slowest_write(replicas: usize) -> Micros {
+    SLOW + replicas.saturating_sub(1) as Micros * STAGGER
+}
+
 /// A write that was held up on its way to a node.
 #[derive(Clone)]
 pub struct Hold {

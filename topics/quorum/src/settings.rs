@@ -1,5 +1,6 @@
 //! The settings of the quorum explainer.
 
+use crate::holding::slowest_write;
 use crate::import::{self, Data};
 use crate::model::level::Level;
 use crate::model::pbs::{Fitted, Legs};
@@ -365,6 +366,13 @@ impl SettingRules for Settings {
                  operations that need such an answer can fail."
             );
             all.extend((longest > timeout).then_some((Setting::Timeout, why)));
+        } else if self.delays == MessageDelays::WorstCase
+            && self.has_named_level()
+            && slowest_write(n) + far >= self.timeout.micros()
+        {
+            let why = "In the worst case, a write can arrive after the timeout, and Cassandra then discards it. Raise \
+                       the timeout to let every replica store it.";
+            all.push((Setting::Timeout, why.into()));
         }
         all
     }

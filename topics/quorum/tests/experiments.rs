@@ -117,6 +117,15 @@ fn the_log_explains_what_only_cassandra_does() {
 }
 
 #[test]
+fn a_caveat_says_when_the_worst_case_outlasts_the_timeout() {
+    for (timeout, copies) in [(100, 3.0), (130, 5.0), (131, 6.0)] {
+        let run = open(&format!("dcs=2&rf=3&wl=local-quorum&delay=worst&timeout={timeout}&do=0:write(1,x)&t=0.2"));
+        assert_eq!(value(&*run, "copies"), copies);
+        assert_eq!(run.caveats().iter().any(|why| why.contains("discards")), copies < 6.0);
+    }
+}
+
+#[test]
 fn quorums_by_number_keep_late_writes_and_do_not_gossip() {
     assert_eq!(value(&*open("w=1&do=0:write(1,x);2ms:hold(2)&t=0.3"), "copies"), 3.0);
     assert_eq!(value(&*open("nodes=3&n=5&w=5&do=0:write(1,x)&t=0.1"), "available"), 100.0);
