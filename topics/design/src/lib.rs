@@ -38,10 +38,13 @@ impl Explainer for World {
         ],
         simplified: model::SIMPLIFIED,
         agreement: include_str!("../agreement.txt"),
-        corrections: &[Correction {
-            what: "slowness ends with its fault, the checks follow the goals, and the first example has limited threads",
-            touches: &[],
-        }],
+        corrections: &[
+            Correction {
+                what: "slowness ends with its fault, the checks follow the goals, and the first example has limited threads",
+                touches: &[],
+            },
+            Correction { what: "caches with policy=tinylfu follow Caffeine 3.3", touches: &["design"] },
+        ],
     };
     const RELATED: &'static [Related] = &[
         ("Scaling out: when each part is needed", "#/scale-out"),

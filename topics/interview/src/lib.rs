@@ -51,6 +51,7 @@ impl Explainer for World {
                 what: "marking has a margin, a rate needs no unit, and a growing backlog never passes",
                 touches: &["sheet", "design"],
             },
+            Correction { what: "caches with policy=tinylfu follow Caffeine 3.3", touches: &["design"] },
         ],
     };
     const STROKES: Option<&'static dyn Strokes<Self>> = Some(&subjects::Pointer);
