@@ -4,7 +4,7 @@ use super::name::Name;
 use super::{MOST_EXERCISES, code_of, short_digest};
 use explainer::lesson::draft::LineError;
 use link::Link;
-use practice::{Answer, Candidate, Variant};
+use practice::Answer;
 
 pub const HEAD: &str = "Moving Parts homework, format ";
 const FORMAT: u32 = 1;
@@ -24,16 +24,9 @@ pub struct HandIn {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reply {
-    /// The `digest_of_runs` of the variant that the student saw.
+    /// The `question_id` of the variant that the student saw.
     pub question: String,
     pub answer: Option<Answer>,
-}
-
-/// Changes with a question's settings and actions. It has the runs of all candidates, and so does not tell the right one.
-pub fn digest_of_runs(variant: &Variant) -> String {
-    let written =
-        |candidate: &Candidate| link::write(&Link { at: None, follow: None, ..candidate.run.attempt.link.clone() });
-    short_digest(&String::from_iter(variant.candidates.iter().map(written)))
 }
 
 /// Whether a file is meant as a hand-in, even if it is damaged.

@@ -1,9 +1,9 @@
 //! Decides which of a class's files count, and marks their answers again from the seeds.
 
-use super::hand_in::{HandIn, Reply, digest_of_runs};
+use super::hand_in::{HandIn, Reply};
 use super::name::Name;
 use super::received::{Received, moodle_account};
-use super::{Exam, Runnable, code_of, seeds};
+use super::{Exam, Runnable, code_of, question_id, seeds};
 use explainer::words::count;
 use link::Link;
 use practice::{Answer, QuestionKind, Variant, formatting};
@@ -118,7 +118,7 @@ pub struct Mark {
     /// The student's answer and the right one, in words.
     pub given: String,
     pub right: String,
-    /// Why a wrong answer may have been meant as the right one.
+    /// Why the teacher should check this mark.
     pub doubt: Option<String>,
 }
 
@@ -128,7 +128,7 @@ impl Mark {
         let not_marked =
             |why| Mark { seed, verdict: Verdict::NotMarked(why), given: "".into(), right: "".into(), doubt: None };
         let variant = match runnable.variant(seed) {
-            Ok(variant) if digest_of_runs(&variant) == reply.question => variant,
+            Ok(variant) if question_id::matches(&reply.question, &runnable.exercise, &variant) => variant,
             Ok(_) => return not_marked("the exercise has changed since the student saw it".into()),
             Err(why) => return not_marked(why),
         };
@@ -147,16 +147,20 @@ impl Mark {
             (Some(Answer::Number(value)), Verdict::Wrong, QuestionKind::Number) => doubt_about(value, &variant),
             _ => None,
         };
+        let correction =
+            question_id::correction_since(&reply.question, &runnable.exercise, runnable.entry.meta, &variant);
+        let doubt = doubt.or_else(|| {
+            let what = reply.answer.and(correction)?;
+            Some(format!("This may have been answered before a correction of the model: {what}"))
+        });
         Mark { seed, verdict, given, right: variant.in_words(variant.right.answer), doubt }
     }
 
     pub fn in_words(&self) -> String {
+        let doubt = self.doubt.as_ref().map(|doubt| format!(". {doubt}")).unwrap_or_default();
         match &self.verdict {
-            Verdict::Right => format!("Right: {}", self.given),
-            Verdict::Wrong => {
-                let doubt = self.doubt.as_ref().map(|doubt| format!(". {doubt}")).unwrap_or_default();
-                format!("Wrong: {}. The answer is: {}{doubt}", self.given, self.right)
-            }
+            Verdict::Right => format!("Right: {}{doubt}", self.given),
+            Verdict::Wrong => format!("Wrong: {}. The answer is: {}{doubt}", self.given, self.right),
             Verdict::Blank => format!("Not answered. The answer is: {}", self.right),
             Verdict::NotMarked(why) => format!("Not marked: {why}"),
         }

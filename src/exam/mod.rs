@@ -5,6 +5,7 @@ pub mod hand_in;
 pub mod marking;
 pub mod name;
 pub mod paper;
+pub mod question_id;
 pub mod quiz;
 pub mod received;
 pub mod secret;

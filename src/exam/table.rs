@@ -31,6 +31,7 @@ pub fn by_student(exam: &Exam, rows: &[Row]) -> Html {
 
 fn cell(exercise: &Exercise, mark: &Mark) -> Html {
     let (verdict, sign) = match mark.verdict {
+        Verdict::Right if mark.doubt.is_some() => ("right", "✓*"),
         Verdict::Right => ("right", "✓"),
         Verdict::Wrong if mark.doubt.is_some() => ("wrong", "✗*"),
         Verdict::Wrong => ("wrong", "✗"),

@@ -1,4 +1,4 @@
-use super::hand_in::{HandIn, Reply, digest_of_runs};
+use super::hand_in::{HandIn, Reply};
 use super::marking::{Mark, Row, Verdict, commonest_homework, score, sort_out, system_files};
 use super::name::Name;
 use super::quiz::{Group, Item, Picture, Quiz, moodle, png, qti};
@@ -47,7 +47,7 @@ fn answered(exam: &Exam, name: &str, answers: [Option<Answer>; 2]) -> HandIn {
     let name = Name::read(name).unwrap();
     let reply = |(exercise, answer)| {
         let variant = runnable(exercise).variant(of_homework(exam.seed, exercise, &name)).unwrap();
-        Reply { question: digest_of_runs(&variant), answer }
+        Reply { question: question_id::of(exercise, runnable(exercise).entry.meta, &variant), answer }
     };
     let replies = exam.exercises.iter().zip(answers).map(reply).collect();
     HandIn { name, homework: exam.homework(), saved_s: 100, replies }
@@ -93,6 +93,23 @@ fn a_stored_hand_in_keeps_its_marks() {
     let hand_in = HandIn::read(SAMPLE).unwrap();
     let marks = row(&read(&link::write(&hand_in.homework)).unwrap(), &hand_in).marks;
     assert_eq!(Vec::from_iter(marks.into_iter().map(|mark| mark.verdict)), [Verdict::Right, Verdict::Wrong]);
+}
+
+#[test]
+fn a_teacher_s_own_exercise_is_flagged_if_its_model_has_been_corrected_since() {
+    const OWN: &str = "# Repeats\n- Exercise: 1\n- Draw: `at` 4..5\n- Run: `#/kafka?session=6&do={at}s:crash(1)`\n\
+                       - Until: 20s\n\n> How many records does a crash at {at} s repeat?\n\n- Answer: `again`\n\nThose since the commit.\n";
+    let mut exam = exam();
+    exam.exercises[1] = practice::read(OWN).unwrap();
+    let mut hand_in = answered(&exam, "Ann", [None, Some(Answer::Number(1_000.0))]);
+    assert_eq!(row(&exam, &hand_in).marks[1].doubt, None);
+
+    // Release 1.1 stored only the digest.
+    let question = &mut hand_in.replies[1].question;
+    question.truncate(question.find(',').unwrap());
+    let marks = row(&exam, &hand_in).marks;
+    assert_eq!(marks[1].verdict, Verdict::Wrong);
+    assert!(marks[1].in_words().contains("before a correction of the model"), "{}", marks[1].in_words());
 }
 
 /// The student typed “11.200” for 11,200 keys, on a page that did not ask.

@@ -2,9 +2,9 @@
 
 use super::job::{Job, Show, computed};
 use super::{alert, head, save, sentence};
-use crate::exam::hand_in::{ENDING, HandIn, Reply, digest_of_runs};
+use crate::exam::hand_in::{ENDING, HandIn, Reply};
 use crate::exam::name::Name;
-use crate::exam::{Exam, seeds};
+use crate::exam::{Exam, question_id, seeds};
 use crate::web::dom::browser;
 use crate::web::dom::signal::State;
 use crate::web::dom::ui::{El, body, button, div, el, key, p};
@@ -77,9 +77,12 @@ type Drawn = Result<Rc<Question>, String>;
 fn resumed(exam: &Exam, name: Name, questions: &[Drawn]) -> HandIn {
     let earlier = stored(&exam.code(), &name).unwrap_or_default();
     let reply = |(index, drawn): (usize, &Drawn)| {
-        let question = drawn.as_ref().map_or("failed".into(), |it| digest_of_runs(&it.variant));
-        let same = earlier.replies.get(index).filter(|reply| reply.question == question);
-        Reply { answer: same.and_then(|reply| reply.answer), question }
+        let Ok(Question { exercise, entry, variant, .. }) = drawn.as_deref() else {
+            return Reply { question: "failed".into(), answer: None };
+        };
+        let same = earlier.replies.get(index).filter(|reply| question_id::matches(&reply.question, exercise, variant));
+        let answered = same.filter(|reply| reply.answer.is_some()).cloned();
+        answered.unwrap_or_else(|| Reply { question: question_id::of(exercise, entry.meta, variant), answer: None })
     };
     let replies = questions.iter().enumerate().map(reply).collect();
     HandIn { name, homework: exam.homework(), saved_s: earlier.saved_s, replies }

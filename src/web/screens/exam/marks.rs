@@ -17,8 +17,8 @@ use explainer::words::{bytes, count};
 const PRIVACY: &str = "Nothing is uploaded. The marks stay in this tab until you erase them or close it.";
 const NOT_KEPT: &str = "this browser cannot keep these marks over a reload. Save them as CSV before you leave";
 const LEGEND: &str = "✓ right, ✗ wrong, – not answered, ? not marked. Each cell opens that student’s question.";
-const ABOUT_DOUBTS: &str = "Earlier versions of the homework page did not ask what a point or a comma means. These \
-                            answers count as wrong, and have a * in the table.";
+const ABOUT_DOUBTS: &str = "Earlier versions of the homework page did not ask what a point or a comma means, and a \
+                            corrected model can give another answer. These marks count as shown, and have a * in the table.";
 
 pub fn page(exam: Exam) -> Vec<El> {
     let head = head("Marks", exam.heading()).child(div("exam-row").child(back_to(&exam)));
