@@ -30,6 +30,7 @@ impl Actions for World {
             rival.act(at, action).ok();
         }
         self.last_action = at;
+        self.script = self.script.with(at, action);
         self.track_leaderless_time(at);
         self.update_rebalance(at);
         self.advance(at);
@@ -258,6 +259,8 @@ impl World {
         }
         let effect = if self.producers_stopped().is_some() && self.unprocessed() == 0 {
             "But the producers have stopped, so no record will come: raise “Production time”."
+        } else if self.consumer(who).is_some_and(|it| self.is_stuck_in_join(it)) {
+            "It is joining the group again, and sends no heartbeats until its next poll."
         } else if self.processes_in_poll_loop() {
             "Its heartbeats go on, but it polls again only after its batch."
         } else {
@@ -276,8 +279,12 @@ impl World {
             return Err(format!("C{number} is {now} subscribed to {name}"));
         }
         let verb = if wants { "subscribes to" } else { "no longer subscribes to" };
-        let text = "The group has to assign its partitions again.".to_string();
-        self.push_event(at, format!("C{number} {verb} {name}"), text, Tone::Plain, Some(consumer(who)));
+        let text = if !wants && self.consumer(who).is_some_and(|it| it.topics.len() == 1) {
+            "That was its last topic, so it stops being a member, without an automatic commit."
+        } else {
+            "The group has to assign its partitions again."
+        };
+        self.push_event(at, format!("C{number} {verb} {name}"), text.into(), Tone::Plain, Some(consumer(who)));
         self.subscribe(at, who, topic, wants);
         Ok(())
     }

@@ -1,6 +1,9 @@
 //! Consumer processes: start, crash, hang and close.
 
-use crate::group::types::{Id, Partitions};
+use crate::commits::CommitCall;
+use crate::exceptions::Exception;
+use crate::fetching::{FetchedRange, Fetcher};
+use crate::group::types::{Id, JoinAnswer, Partitions};
 use crate::member::{CoordinatorReply, CoordinatorRequest};
 use crate::settings::{ClientIds, Commit};
 use crate::types::*;
@@ -27,6 +30,12 @@ pub struct ConsumerInternals {
     pub(super) must_join: bool,
     /// Whether the consumer waits for the answer to a JoinGroup, a SyncGroup or (KIP-848) its first heartbeat.
     pub(super) awaits_join: bool,
+    /// When a cooperative member has the response to the automatic commit that precedes its JoinGroup.
+    pub(super) may_join_at: Option<Micros>,
+    /// The response to a JoinGroup, which only a poll reads. Until then, the consumer sends no heartbeats.
+    pub(super) unread_join: Option<JoinAnswer>,
+    /// The classic generation whose assignment the consumer has applied last.
+    pub(super) applied_generation: i32,
     /// An assignment from the coordinator that the consumer will apply at its next poll.
     pub(super) new_assignment: Option<Partitions>,
     /// Since when the consumer has had to join or to apply an assignment, but has been too busy to poll.
@@ -39,16 +48,24 @@ pub struct ConsumerInternals {
     pub(super) leaving: bool,
     /// The delay between the process exiting and restarting; `None` if it does not restart.
     pub(super) restarts_after: Option<Micros>,
-    /// Sequence numbers of the latest heartbeat, fetch and record-processing step. Scheduled events with an older
+    /// Sequence numbers of the latest heartbeat and record-processing step. Scheduled events with an older
     /// number are ignored.
     pub(super) heartbeat_no: u32,
-    pub(super) fetch_no: u32,
     pub(super) work_no: u32,
-    /// Whether the consumer's latest fetch waits at the brokers for new records.
-    pub(super) fetch_waits: bool,
+    pub(super) fetcher: Fetcher,
+    /// When a poll has returned the latest batch.
+    pub(super) batch_polled: Micros,
+    /// KIP-848: whether the next poll will bypass the client's background thread if it finds records in the buffer.
+    pub(super) may_bypass_thread: bool,
+    /// KIP-848: whether the consumer has revoked partitions, and will confirm that at its next poll.
+    pub(super) must_confirm: bool,
+    /// The first offset of each partition in the latest batch.
+    pub(super) batch_starts: Vec<(PartId, u64)>,
+    /// Why the latest synchronous commit has failed, if it has.
+    pub(super) last_exception: Option<Exception>,
     /// Whether the consumer is blocked waiting for a commit response.
     pub(super) awaits_commit: bool,
-    pub(super) next_commit: Micros,
+    pub next_commit: Micros,
     /// The time of the next poll scheduled for an auto-commit, which happens even if no records arrive.
     pub(super) polls_to_commit_at: Option<Micros>,
     /// The number of records that the consumer has processed since its last commit.
@@ -67,9 +84,6 @@ pub struct ConsumerInternals {
     pub(super) known_partitions: Vec<u32>,
     /// KIP-848: whether the consumer's next heartbeat has to contain all fields.
     pub(super) send_all: bool,
-    /// The index of the partition with which the consumer's next fetch begins. The index changes from fetch to fetch,
-    /// so that no partition starves.
-    pub(super) next_claim: u16,
     /// Whether the next check of `max.poll.interval.ms` is scheduled.
     pub(super) poll_check_scheduled: bool,
 }
@@ -89,10 +103,10 @@ pub(super) enum ConsumerStep {
     Poll,
     /// The consumer polls because its next automatic commit is due.
     PollToCommit,
-    /// A fetch reaches the brokers.
-    FetchArrived(u32),
+    /// A fetch reaches its broker.
+    FetchArrived(BrokerId),
     /// Fetched records reach the consumer.
-    Fetched(u32, Rc<[FetchedRecord]>),
+    Fetched(BrokerId, Rc<[FetchedRange]>),
     /// The consumer has finished the record that it was processing.
     RecordDone(u32),
     /// The consumer's callback `onPartitionsRevoked` returns.
@@ -158,7 +172,6 @@ impl World {
             claims: Vec::new(),
             unprocessed: VecDeque::new(),
             busy: None,
-            fetching: false,
             last_poll: 0,
             hangs: None,
             processed: 0,
@@ -204,8 +217,8 @@ impl World {
         match step {
             ConsumerStep::Poll => self.poll(at, who),
             ConsumerStep::PollToCommit => self.poll_to_commit(at, who),
-            ConsumerStep::FetchArrived(no) => self.answer_fetch(at, who, no),
-            ConsumerStep::Fetched(no, records) => self.fetched(at, who, no, &records),
+            ConsumerStep::FetchArrived(broker) => self.answer_fetch(at, who, broker),
+            ConsumerStep::Fetched(broker, ranges) => self.fetched(at, who, broker, &ranges),
             ConsumerStep::RecordDone(no) => self.finish_processing(at, who, no),
             ConsumerStep::RevocationDone => self.revocation_done(at, who),
             ConsumerStep::FindCoordinator => self.find_coordinator(at, who),
@@ -291,11 +304,15 @@ impl World {
         }
         consumer.inner.connected = true;
         consumer.inner.backoff = BACKOFF;
-        consumer.inner.awaits_commit = false;
-        let member = consumer.epoch > 0 || (consumer.epoch == 0 && !self.settings().modern());
-        if member {
+        let awaited_commit = std::mem::take(&mut consumer.inner.awaits_commit);
+        if consumer.epoch > 0 && !consumer.inner.lost_membership {
             self.send_heartbeat(at, who);
         }
+        // The requests that the old coordinator has left unanswered are sent again.
+        if awaited_commit {
+            self.commit(at, who, CommitCall::Sync);
+        }
+        self.fetch_offsets(at, who);
         self.process_next(at, who);
     }
 
@@ -303,10 +320,9 @@ impl World {
     pub(super) fn lose_coordinator(&mut self, at: Micros, who: ConsumerId) {
         let Some(consumer) = self.consumer_mut(who).filter(|consumer| consumer.inner.connected) else { return };
         consumer.inner.connected = false;
-        consumer.inner.awaits_join = false;
-        if matches!(consumer.phase, Phase::Joining | Phase::Syncing) {
-            consumer.inner.must_join = true;
-        }
+        consumer.inner.must_join |= std::mem::take(&mut consumer.inner.awaits_join);
+        consumer.inner.unread_join = None;
+        consumer.inner.send_all = true;
         consumer.inner.heartbeat_no += 1;
         self.schedule_step(at, who, ConsumerStep::FindCoordinator);
     }
@@ -324,7 +340,6 @@ impl World {
         consumer.life += 1;
         consumer.unprocessed.clear();
         consumer.busy = None;
-        consumer.fetching = false;
         consumer.hangs = None;
         consumer.before_hang = None;
         consumer.leads = false;
@@ -359,10 +374,8 @@ impl World {
 
     fn wake_up(&mut self, at: Micros, who: ConsumerId) {
         let Some(consumer) = self.consumer_mut(who) else { return };
-        if consumer.hangs.is_none_or(|(_, until)| until > at) {
-            return;
-        }
-        consumer.hangs = None;
+        let Some((since, _)) = consumer.hangs.take_if(|(_, until)| *until <= at) else { return };
+        consumer.inner.fetcher.cancel_waiting();
         let phase = consumer.before_hang.take().unwrap_or(Phase::Steady);
         let parts: Vec<PartId> = consumer.claims.iter().filter(|claim| claim.ready).map(|claim| claim.part).collect();
         let epoch = consumer.epoch;
@@ -373,6 +386,12 @@ impl World {
         }
         self.set_phase(at, who, phase);
         self.report_wake(at, who);
+        // After a whole session without a response, a classic consumer suspects the coordinator, and reads on.
+        if phase == Phase::Steady && !self.settings().modern() && at >= since + self.settings().session_timeout.micros()
+        {
+            self.lose_coordinator(at, who);
+        }
+        self.poll_soon(at, who);
     }
 
     /// Closes a consumer once it is idle: it commits, leaves the group and exits. `again` is the optional delay before
@@ -414,10 +433,10 @@ impl World {
         }
         let ends = consumer.last_poll + allowed;
         if ends > at {
-            consumer.inner.poll_check_scheduled = true;
-            return self.schedule_step(ends, who, ConsumerStep::CheckPollInterval);
+            return self.schedule_poll_check(at, who);
         }
-        if consumer.inner.lost_membership || consumer.inner.leaving {
+        // The heartbeat thread makes this check, and it does not run while a JoinGroup is pending.
+        if consumer.inner.lost_membership || consumer.inner.leaving || consumer.phase == Phase::Joining {
             return;
         }
         consumer.inner.lost_membership = true;
@@ -440,14 +459,19 @@ impl World {
         }
     }
 
-    /// Schedules a check of `max.poll.interval.ms`, unless one is scheduled already.
+    /// Schedules a check of `max.poll.interval.ms`, unless one is scheduled already. The client of KIP-848 has no such
+    /// timer: it checks when a heartbeat or the end of a batch wakes its background thread.
     pub(super) fn schedule_poll_check(&mut self, at: Micros, who: ConsumerId) {
+        if self.settings().modern() {
+            return;
+        }
         let allowed = self.settings().max_poll_interval.micros();
         let Some(consumer) = self.consumer_mut(who).filter(|consumer| !consumer.inner.poll_check_scheduled) else {
             return;
         };
         consumer.inner.poll_check_scheduled = true;
-        self.schedule_step(at + allowed, who, ConsumerStep::CheckPollInterval);
+        let due = at.max(consumer.last_poll + allowed);
+        self.schedule_step(due, who, ConsumerStep::CheckPollInterval);
     }
 
     /// Handles newly added partitions, which clients discover at their next metadata refresh.

@@ -248,9 +248,13 @@ impl World {
         let before = self.group.state();
         let Some(fired) = self.group.fire(at) else { return };
         let gone: Vec<ConsumerId> = fired.removed.iter().filter_map(|member| self.consumer_of_member(member)).collect();
+        self.evictions += gone.len() as u32;
         for who in &gone {
             self.set_rebalance_cause(format!("C{} has been silent for too long", who + 1));
-            let held = |part: &Rc<Partition>| matches!(part.holder(), Holder::Silent(it) if it == *who);
+            // A consumer that has restarted reads on under its new member id.
+            let member = self.consumer(*who).and_then(|it| it.member.as_ref());
+            let is_out = member.is_some_and(|member| fired.removed.contains(member));
+            let held = |part: &Rc<Partition>| part.holder() == Holder::Silent(*who) || (is_out && part.is_of(*who));
             let parts: Vec<PartId> =
                 (0..).zip(&self.partitions).filter(|(_, part)| held(part)).map(|(id, _)| id).collect();
             parts.into_iter().for_each(|part| self.set_holder(at, part, Holder::Nobody, 0));
@@ -264,6 +268,18 @@ impl World {
     /// The consumer that has or had a member id.
     fn consumer_of_member(&self, member: &str) -> Option<ConsumerId> {
         self.members.get(member).copied()
+    }
+
+    /// Whether the group has a member whose id no running consumer uses.
+    pub(super) fn has_absent_member(&self) -> bool {
+        let is_absent = |member: &str| {
+            let consumer = self.consumer_of_member(member).and_then(|who| self.consumer(who));
+            consumer.is_none_or(|it| !it.up() || it.topics.is_empty() || it.member.as_deref() != Some(member))
+        };
+        match &self.group {
+            Group::Classic(group) => group.members().any(|it| is_absent(it.member)),
+            Group::Modern(group) => group.members().any(|it| is_absent(it.member)),
+        }
     }
 
     /// Remembers which consumer has a member id.
@@ -367,7 +383,7 @@ impl World {
     /// The coordinator's broker has died: all connections to it break.
     pub(super) fn coordinator_lost(&mut self, at: Micros) {
         for who in 0..self.consumers.len() as ConsumerId {
-            if self.consumer(who).is_some_and(|consumer| consumer.up() && consumer.hangs.is_none()) {
+            if self.consumer(who).is_some_and(Consumer::up) {
                 self.lose_coordinator(at, who);
             }
         }

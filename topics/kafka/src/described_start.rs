@@ -72,10 +72,7 @@ impl World {
             let Some(consumer) = self.consumer_mut(who).filter(|it| it.phase == Phase::Steady) else { continue };
             consumer.claims = claims;
             consumer.inner.last_assignment = Some((consumer.epoch, tps.clone()));
-            // Cancel the pending fetch: it was for the assignment that the pasted one replaces.
-            consumer.fetching = false;
-            consumer.inner.fetch_waits = false;
-            consumer.inner.fetch_no += 1;
+            consumer.inner.fetcher.cancel_waiting();
             if let Some(member) = &consumer.member {
                 given.push((member.clone(), tps));
             }

@@ -2,16 +2,20 @@
 
 mod actions;
 mod cluster;
+mod commits;
 mod consumer;
 mod coordination;
 mod deploy;
 mod described_start;
 mod election;
+mod exceptions;
+mod fetching;
 pub mod group;
 mod idle;
 mod import;
 mod journal;
 mod listing;
+mod measured;
 mod member;
 mod member_order;
 mod messages;
@@ -24,6 +28,7 @@ mod polling;
 mod producer;
 mod readouts;
 mod real_names;
+mod recovery;
 mod replication;
 mod reports;
 mod retries;
@@ -89,14 +94,16 @@ impl Explainer for World {
             "Every message takes the same time, and brokers have no queues: load does not make them slower.",
             "Names such as Ada and mug stand for client ids and keys (C1, k1), which are what the model sorts and hashes. Messages to and from the coordinator are drawn slower than they travel.",
             "Unless you change “Client ids”, each consumer has its own client.id, so range and round robin give it the same partitions after a restart. With Kafka’s default client.id, and always with the range assignor of KIP-848, dynamic members can swap partitions.",
-            "A consumer fetches all its partitions with one request. In Kafka, it sends a request to each broker that leads some of them, and fetches more records before the application polls for them.",
+            "Consumers are Kafka’s Java client, in an application that catches a failed commit and goes on. Other clients differ: KafkaJS, for example, has no heartbeat thread.",
+            "A pause ends when the new owner knows its offset. In Kafka, its first record can take up to 0.5 s more, because an earlier fetch may still wait at the broker (fetch.max.wait.ms).",
+            "Timers are exact, and connections cost nothing. Real heartbeats drift, so a real pause can be one heartbeat interval longer or shorter, and pauses of a few milliseconds take tens or hundreds.",
             "Producers send each record by itself, and not in batches (linger.ms is 0 here; Kafka 4’s default is 5 ms).",
             "Producers stop after the production time, or after 40,000 records. The run goes on without traffic.",
             "Consumers fetch only from leaders, and never from a closer replica.",
             "A commit is kept by the coordinator at once; in Kafka it is a record of __consumer_offsets that has to be replicated first, so commits fail while that topic has too few in-sync replicas.",
             "When the coordinator’s broker dies, another broker restores the group from the log. Consumers that were just joining have to ask again.",
             "Unless you change it, the first group’s auto.offset.reset is earliest; Kafka’s default is latest. Retention deletes no records, and there are no share groups.",
-            "A transaction is one commit request, and its results count when the coordinator accepts it. In Kafka, it takes several requests, and a crashed consumer’s open transaction holds up consumers until it is aborted.",
+            "A transaction is one commit request, and its results count when the coordinator accepts it. In Kafka, it takes several requests, and a crashed consumer’s open transaction holds up consumers until it is aborted. Here it times out after exactly 60 s, and never with a processing thread; Kafka may take 10 s longer.",
             "The second group has one consumer, which never fails, joins at once, reads three times as fast as the producers write, and commits after each batch.",
             "A deploy takes its next step when the group has been stable for a second. Kubernetes knows nothing of the group, so its steps can overlap with rebalances.",
             "A run does not wait for ever for a group that never catches up, or for a deploy that is stuck. Their checks stay pending, and the deploy is marked as unfinished.",
@@ -126,6 +133,7 @@ impl Explainer for World {
             },
             Correction { what: "pasted partitions no longer count as having no keys", touches: &["own-group"] },
             Correction { what: "a consumer polls on while its worker thread is busy", touches: &["work=worker"] },
+            Correction { what: "consumers fetch ahead, join and commit as Kafka’s Java client does", touches: &[] },
         ],
     };
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&picture::timeline::Timeline);

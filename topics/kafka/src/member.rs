@@ -1,6 +1,8 @@
 //! Group membership on the consumer's side, for both the classic protocol and the KIP-848 protocol.
 
+use crate::commits::CommitCall;
 use crate::consumer::ConsumerStep;
+use crate::exceptions::Exception;
 use crate::group::types::*;
 use crate::model::Tp;
 use crate::model::assign::{self, Assignor};
@@ -59,7 +61,16 @@ impl World {
     /// until the membership change is complete.
     pub(super) fn update_membership(&mut self, at: Micros, who: ConsumerId) -> bool {
         let modern = self.settings().modern();
-        let Some(consumer) = self.consumer_mut(who) else { return true };
+        if let Some(answer) = self.consumer_mut(who).and_then(|it| it.inner.unread_join.take()) {
+            self.join_answered(at, who, &answer);
+        }
+        let Some(consumer) = self.consumer_mut(who).filter(|it| it.up() && !it.inner.lost_membership) else {
+            return true;
+        };
+        if consumer.topics.is_empty() && !consumer.inner.awaits_join {
+            self.unsubscribe(at, who);
+            return true;
+        }
         if let Some(given) = consumer.inner.new_assignment.take() {
             if modern { self.reconcile(at, who, &given) } else { self.apply_assignment(at, who, &given) }
         }
@@ -78,8 +89,8 @@ impl World {
     /// Classic protocol, before a JoinGroup: an eager member revokes all its partitions, a cooperative one only those
     /// of topics that it no longer subscribes to.
     fn revoke_before_join(&mut self, at: Micros, who: ConsumerId) {
-        if self.commits_automatically() {
-            self.commit(at, who, false);
+        if self.commits_automatically() && !self.commit_before_join(at, who) {
+            return;
         }
         let eager = !self.settings().cooperative();
         let Some(consumer) = self.consumer_mut(who) else { return };
@@ -94,11 +105,31 @@ impl World {
         self.revoke(at, who, &gone);
     }
 
+    /// Returns whether the consumer may join now. A cooperative member polls on until its commit is answered.
+    fn commit_before_join(&mut self, at: Micros, who: ConsumerId) -> bool {
+        let answered = at + 2 * self.settings().latency();
+        let is_cooperative = self.settings().cooperative();
+        let Some(consumer) = self.consumer_mut(who) else { return false };
+        if consumer.inner.may_join_at.is_some() {
+            return consumer.inner.may_join_at.take_if(|due| *due <= at).is_some();
+        }
+        let polls_on = is_cooperative && !consumer.claims.is_empty();
+        if polls_on {
+            consumer.inner.may_join_at = Some(answered);
+            self.schedule_step(answered, who, ConsumerStep::Poll);
+        }
+        self.commit(at, who, CommitCall::Async);
+        !polls_on
+    }
+
     /// Revokes `parts`: runs `onPartitionsRevoked` (skipped if `parts` is empty), then calls `revocation_done`.
     fn revoke(&mut self, at: Micros, who: ConsumerId, parts: &[PartId]) {
         let takes = self.settings().revoke_time.micros();
         if parts.is_empty() {
             return self.revocation_done(at, who);
+        }
+        if self.settings().commits_in_callback() {
+            self.commit(at, who, CommitCall::Async);
         }
         let Some(consumer) = self.consumer_mut(who) else { return };
         consumer.claims.retain(|claim| !parts.contains(&claim.part));
@@ -125,14 +156,15 @@ impl World {
             return self.finish_leaving(at, who);
         }
         let revoking = std::mem::replace(&mut consumer.inner.revoking, false);
+        consumer.inner.must_confirm = modern && revoking;
         if revoking && consumer.phase == Phase::Revoking {
             self.set_phase(at, who, Phase::Steady);
         }
         if modern {
-            return self.confirm_assignment(at, who);
+            return if revoking { self.poll_soon(at, who) } else { self.confirm_assignment(at, who) };
         }
         let Some(consumer) = self.consumer(who) else { return };
-        if consumer.inner.awaits_join && !matches!(consumer.phase, Phase::Joining | Phase::Syncing) {
+        if consumer.inner.awaits_join {
             return self.send_join(at, who);
         }
         self.poll_soon(at, who);
@@ -158,6 +190,13 @@ impl World {
         };
         self.set_phase(at, who, Phase::Joining);
         self.send_request(at, who, Rc::new(CoordinatorRequest::Group(Request::JoinGroup(request))));
+    }
+
+    fn join_answer_arrived(&mut self, at: Micros, who: ConsumerId, answer: &JoinAnswer) {
+        if let Some(consumer) = self.consumer_mut(who).filter(|it| it.inner.awaits_join) {
+            consumer.inner.unread_join = Some(answer.clone());
+            self.poll_soon(at, who);
+        }
     }
 
     fn join_answered(&mut self, at: Micros, who: ConsumerId, answer: &JoinAnswer) {
@@ -238,7 +277,9 @@ impl World {
     fn apply_assignment(&mut self, at: Micros, who: ConsumerId, given: &Partitions) {
         let mut parts: Vec<PartId> = given.iter().filter_map(|tp| self.part_of(*tp)).collect();
         parts.sort_unstable();
-        let Some(consumer) = self.consumer(who) else { return };
+        self.restart_commit_interval(at, who);
+        let Some(consumer) = self.consumer_mut(who) else { return };
+        consumer.inner.applied_generation = consumer.epoch;
         let gone: Vec<PartId> =
             consumer.claims.iter().map(|it| it.part).filter(|it| parts.binary_search(it).is_err()).collect();
         self.set_phase(at, who, Phase::Steady);
@@ -264,10 +305,13 @@ impl World {
     }
 
     pub(super) fn heartbeat_due(&mut self, at: Micros, who: ConsumerId, no: u32) {
-        let Some(consumer) = self.consumer(who).filter(|it| it.inner.heartbeat_no == no && it.inner.connected) else {
+        if !self.consumer(who).is_some_and(|it| it.inner.heartbeat_no == no && it.inner.connected) {
             return;
-        };
-        if !consumer.inner.lost_membership {
+        }
+        if self.settings().modern() {
+            self.check_poll_interval(at, who);
+        }
+        if self.consumer(who).is_some_and(|it| !it.inner.lost_membership) {
             self.send_heartbeat(at, who);
         }
     }
@@ -289,10 +333,10 @@ impl World {
 
     fn heartbeat_answered(&mut self, at: Micros, who: ConsumerId, error: Error) {
         match error {
-            Error::None => {}
+            Error::None => self.resume_reading(at, who),
             Error::RebalanceInProgress => {
                 let Some(consumer) = self.consumer_mut(who) else { return };
-                if consumer.phase == Phase::Steady && !consumer.inner.awaits_join && !consumer.inner.must_join {
+                if !consumer.inner.awaits_join && !consumer.inner.must_join {
                     consumer.inner.must_join = true;
                     self.report_rebalance_notice(at, who);
                     self.poll_soon(at, who);
@@ -300,6 +344,18 @@ impl World {
             }
             Error::FencedInstanceId => self.fenced(at, who, error),
             error => self.membership_rejected(at, who, error_name(error)),
+        }
+    }
+
+    /// A new coordinator restores the last finished generation, and with it a member that the old one had removed.
+    fn resume_reading(&mut self, at: Micros, who: ConsumerId) {
+        let Some(consumer) = self.consumer(who).filter(|it| !it.inner.lost_membership) else { return };
+        let epoch = consumer.epoch;
+        let is_free = |part: &PartId| self.part(*part).is_some_and(|it| it.holder() == Holder::Nobody);
+        let claimed = consumer.claims.iter().filter(|claim| claim.ready).map(|claim| claim.part);
+        for part in Vec::from_iter(claimed.filter(is_free)) {
+            self.set_holder(at, part, Holder::Reads(who), epoch);
+            self.data_arrived(at, part);
         }
     }
 
@@ -369,6 +425,10 @@ impl World {
 
     /// Stops a consumer with an error, because another process has its instance id.
     pub(super) fn fenced(&mut self, at: Micros, who: ConsumerId, error: Error) {
+        self.throw(match error {
+            Error::UnreleasedInstanceId => Exception::UnreleasedInstanceId,
+            _ => Exception::FencedInstanceId,
+        });
         self.report_fenced(at, who, error);
         self.end_process(at, who, false);
         self.update_rebalance(at);
@@ -433,7 +493,9 @@ impl World {
         let Some(member) = consumer.member.clone() else { return };
         let whole = consumer.inner.send_all;
         // Heartbeats omit the owned partitions while a revocation or a new assignment is pending.
-        let owned = (!consumer.inner.revoking && consumer.inner.new_assignment.is_none()).then(|| self.owned(consumer));
+        let is_pending =
+            consumer.inner.revoking || consumer.inner.must_confirm || consumer.inner.new_assignment.is_some();
+        let owned = if is_pending { None } else { Some(self.owned(consumer)) };
         let request = ConsumerGroupHeartbeat {
             member,
             client: consumer.name.clone(),
@@ -490,14 +552,15 @@ impl World {
         let Some(consumer) = self.consumer(who) else { return };
         let gone: Vec<PartId> =
             consumer.claims.iter().map(|it| it.part).filter(|it| parts.binary_search(it).is_err()).collect();
-        if !gone.is_empty() && self.commits_automatically() {
-            self.commit(at, who, false);
+        if self.commits_automatically() {
+            self.commit(at, who, CommitCall::Async);
         }
         self.add_claims(who, &parts);
         self.revoke(at, who, &gone);
     }
 
-    fn confirm_assignment(&mut self, at: Micros, who: ConsumerId) {
+    pub(super) fn confirm_assignment(&mut self, at: Micros, who: ConsumerId) {
+        self.restart_commit_interval(at, who);
         self.fetch_offsets(at, who);
         let epoch = self.consumer(who).map_or(0, |consumer| consumer.epoch);
         if epoch > 0 {
@@ -507,35 +570,25 @@ impl World {
         self.poll_soon(at, who);
     }
 
-    pub(super) fn send_commit(&mut self, at: Micros, who: ConsumerId, offsets: Vec<(PartId, u64)>) {
-        let Some(consumer) = self.consumer(who) else { return };
-        let partitions: Vec<Tp> = offsets.iter().filter_map(|(part, _)| self.part(*part)).map(|part| part.tp).collect();
-        let request = OffsetCommit {
-            member: consumer.member.clone().unwrap_or_default(),
-            instance: consumer.instance.clone(),
-            generation: consumer.epoch,
-            partitions: partitions.into(),
-        };
-        self.send_request(at, who, Rc::new(CoordinatorRequest::Commit(request, offsets)));
-    }
-
     pub(super) fn reply_arrived(&mut self, at: Micros, who: ConsumerId, reply: &CoordinatorReply, sent: Option<i32>) {
         // Errors about an older generation are ignored.
         let modern = self.settings().modern();
         let joining = |it: &Consumer| !modern && it.phase == Phase::Joining;
         let old = self.consumer(who).is_some_and(|it| sent.is_some_and(|sent| sent != it.epoch || joining(it)));
+        let has_left = self.consumer(who).is_some_and(|it| it.epoch == 0);
         match reply {
             CoordinatorReply::Group(Response::Heartbeat(_)) if old => {}
-            CoordinatorReply::Group(Response::ConsumerGroupHeartbeat(it)) if old && it.error != Error::None => {}
-            CoordinatorReply::Commit(error) if old => self.commit_answered(at, who, error_name(*error), false),
-            CoordinatorReply::Group(Response::JoinGroup(answer)) => self.join_answered(at, who, answer),
+            CoordinatorReply::Group(Response::ConsumerGroupHeartbeat(it))
+                if old && (has_left || it.error != Error::None) => {}
+            CoordinatorReply::Commit(error) if old => self.commit_answered(at, who, *error, false),
+            CoordinatorReply::Group(Response::JoinGroup(answer)) => self.join_answer_arrived(at, who, answer),
             CoordinatorReply::Group(Response::SyncGroup(answer)) => self.sync_answered(at, who, answer),
             CoordinatorReply::Group(Response::Heartbeat(error)) => self.heartbeat_answered(at, who, *error),
             CoordinatorReply::Group(Response::ConsumerGroupHeartbeat(answer)) => {
                 self.group_heartbeat_answered(at, who, answer)
             }
             CoordinatorReply::Group(_) => {}
-            CoordinatorReply::Commit(error) => self.commit_answered(at, who, error_name(*error), true),
+            CoordinatorReply::Commit(error) => self.commit_answered(at, who, *error, true),
             CoordinatorReply::Offsets(offsets) => self.start_at_offsets(at, who, offsets),
         }
         self.update_rebalance(at);
@@ -553,15 +606,36 @@ impl World {
         if !consumer.up() {
             return;
         }
-        if modern {
-            consumer.inner.send_all = true;
-            if consumer.epoch > 0 {
-                self.send_group_heartbeat(at, who);
-            }
-        } else {
-            consumer.inner.must_join = true;
-            self.poll_soon(at, who);
+        consumer.inner.send_all = true;
+        if modern && consumer.epoch > 0 && !consumer.topics.is_empty() {
+            return self.send_group_heartbeat(at, who);
         }
+        consumer.inner.must_join |= !modern || (consumer.epoch == 0 && !consumer.inner.awaits_join);
+        self.poll_soon(at, who);
+    }
+
+    /// A consumer without a topic leaves the group. Unlike a close, that makes no automatic commit.
+    fn unsubscribe(&mut self, at: Micros, who: ConsumerId) {
+        if self.consumer(who).is_some_and(|it| it.epoch > 0) {
+            if self.settings().commits_in_callback() {
+                self.commit(at, who, CommitCall::Async);
+            }
+            if self.settings().static_membership {
+                self.await_timer(at + self.settings().session_timeout.micros());
+            }
+            self.leave_group(at, who);
+            self.lose_all_partitions(at, who);
+        }
+        let Some(consumer) = self.consumer_mut(who) else { return };
+        consumer.inner.must_join = false;
+        consumer.inner.heartbeat_no += 1;
+        consumer.leads = false;
+        self.set_phase(at, who, Phase::Steady);
+    }
+
+    /// Whether a cooperative member's work keeps it from reading the response to its JoinGroup.
+    pub(super) fn is_stuck_in_join(&self, consumer: &Consumer) -> bool {
+        self.settings().cooperative() && self.processes_in_poll_loop() && consumer.phase == Phase::Joining
     }
 
     /// Whether consumers process records in the poll loop rather than on a worker thread.

@@ -166,8 +166,8 @@ impl World {
     fn elect(&mut self, at: Micros, part: PartId, out: &mut Outcome) {
         let Some(it) = self.part(part) else { return };
         let chosen = it.choose_leader(&|id| self.registered(id), self.setup.settings.unclean_election);
-        // Electing the last known leader counts as a clean election, because it has every acknowledged record.
-        let clean = chosen.is_some_and(|id| it.isr.contains(&id) || it.elr.contains(&id) || it.last_leader == Some(id));
+        // Electing the last known leader is unclean, because its crash may have lost records.
+        let clean = chosen.is_some_and(|id| it.isr.contains(&id) || it.elr.contains(&id));
         let Some(it) = self.part_mut(part) else { return };
         let Some(leader) = chosen else {
             if it.leader.take().is_some() {
@@ -318,7 +318,7 @@ impl World {
 
     /// Appends sentences about the new leaders to `text`: clean elections first, then unclean elections.
     fn list_new_leaders(&self, clean: &str, out: &Outcome, text: &mut Vec<String>) {
-        for (sync, how) in [(true, clean), (false, "Led by a replica that was not in sync (unclean election)")] {
+        for (sync, how) in [(true, clean), (false, "Led by a replica that may lack records (unclean election)")] {
             let led: Vec<_> = out.led.iter().filter(|it| it.2 == sync).collect();
             let one = |it: &&(PartId, BrokerId, bool)| format!("{} by {}", self.part_name(it.0), name(it.1));
             match led.len() {

@@ -1,10 +1,10 @@
-//! The poll loop of a consumer: fetching, processing, committing.
+//! The poll loop of a consumer: polling, processing and closing.
 
+use crate::commits::CommitCall;
 use crate::consumer::ConsumerStep;
-use crate::group::types::Error;
 use crate::journal::Attempt;
 use crate::member::CoordinatorRequest;
-use crate::settings::{Commit, MAX_RECORDS, OffsetReset, OnFailure, Processing};
+use crate::settings::{Commit, MAX_RECORDS, OnFailure, Processing};
 use crate::types::*;
 use crate::waits::LatePoll;
 use crate::world::World;
@@ -18,7 +18,7 @@ const MAX_ATTEMPTS: u8 = 3;
 
 impl World {
     /// Whether the consumer's polling thread is busy with something other than polling.
-    fn is_poll_thread_busy(&self, consumer: &Consumer) -> bool {
+    pub(super) fn is_poll_thread_busy(&self, consumer: &Consumer) -> bool {
         let inline = self.settings().processing == Processing::Inline;
         consumer.inner.revoking || consumer.inner.awaits_commit || (inline && consumer.busy.is_some())
     }
@@ -26,7 +26,10 @@ impl World {
     /// Lets a consumer poll now. If its polling thread is busy, the consumer polls as soon as the thread is free.
     pub(super) fn poll_soon(&mut self, at: Micros, who: ConsumerId) {
         let Some(consumer) = self.consumer(who).filter(|consumer| consumer.up()) else { return };
-        let has_news = consumer.inner.must_join || consumer.inner.new_assignment.is_some();
+        let has_news = consumer.inner.must_join
+            || consumer.inner.new_assignment.is_some()
+            || consumer.inner.unread_join.is_some()
+            || consumer.inner.must_confirm;
         if !self.is_poll_thread_busy(consumer) {
             self.schedule_step(at, who, ConsumerStep::Poll);
         } else if has_news && let Some(consumer) = self.consumer_mut(who) {
@@ -40,11 +43,24 @@ impl World {
             return;
         }
         let (closing, lost_membership) = (consumer.inner.closing, consumer.inner.lost_membership);
-        if let Some(consumer) = self.consumer_mut(who) {
+        let Some(consumer) = self.consumer_mut(who) else { return };
+        let may_bypass = std::mem::take(&mut consumer.inner.may_bypass_thread);
+        let bypasses_thread = may_bypass && consumer.inner.fetcher.has_records() && !closing && !lost_membership;
+        if !bypasses_thread {
             consumer.last_poll = at;
-            if let Some(from) = consumer.inner.late_since.take() {
-                self.late_polls.push(LatePoll { who, from, until: at });
-            }
+        }
+        let must_confirm = std::mem::take(&mut consumer.inner.must_confirm);
+        if let Some(from) = consumer.inner.late_since.take() {
+            self.late_polls.push(LatePoll { who, from, until: at });
+        }
+        if must_confirm && !lost_membership {
+            self.confirm_assignment(at, who);
+        }
+        // In Kafka 4.3, every second poll of a backlog only empties the buffer. It restarts no timer, and starts neither
+        // an automatic commit nor a reconciliation.
+        if bypasses_thread {
+            self.poll_records(at, who);
+            return self.poll_soon(at, who);
         }
         if lost_membership {
             self.lose_all_partitions(at, who);
@@ -58,13 +74,19 @@ impl World {
         }
         self.commit_if_due(at, who);
         self.retry_transaction(at, who);
-        self.fetch(at, who);
+        self.poll_records(at, who);
+        if self.settings().modern()
+            && self.processes_in_poll_loop()
+            && let Some(consumer) = self.consumer_mut(who)
+        {
+            consumer.inner.may_bypass_thread = !consumer.unprocessed.is_empty();
+        }
     }
 
     /// Begins to close a consumer: the last commit, then `onPartitionsRevoked`, then it leaves the group.
     fn begin_closing(&mut self, at: Micros, who: ConsumerId) {
-        if self.commits_automatically() {
-            self.commit(at, who, false);
+        if self.commits_automatically() || self.settings().commits_in_callback() {
+            self.commit(at, who, CommitCall::Async);
         }
         let takes = self.settings().revoke_time.micros();
         let modern = self.settings().modern();
@@ -96,102 +118,33 @@ impl World {
         self.finish_close(at, who);
     }
 
-    fn fetch(&mut self, at: Micros, who: ConsumerId) {
-        let (worker, buffer) = (self.settings().processing == Processing::Worker, self.settings().pause_limit);
-        let latency = self.settings().latency();
+    /// Hands the application its next batch. The next fetch is sent before the work begins.
+    fn poll_records(&mut self, at: Micros, who: ConsumerId) {
+        let is_inline = self.processes_in_poll_loop();
+        let pause_limit = self.settings().pause_limit;
+        let commits_first = self.settings().commit == Commit::BeforeBatch;
+        let obstacle = if commits_first { self.commit_obstacle(who) } else { None };
         let Some(consumer) = self.consumer_mut(who) else { return };
-        let full = worker && consumer.unprocessed.len() >= buffer;
-        consumer.claims.iter_mut().for_each(|claim| claim.paused = full);
-        let wants = !consumer.fetching && !full && (worker || consumer.unprocessed.is_empty());
-        if !wants || !consumer.claims.iter().any(|claim| claim.ready) {
+        let is_paused = !is_inline && consumer.unprocessed.len() >= pause_limit;
+        consumer.claims.iter_mut().for_each(|claim| claim.paused = is_paused);
+        if is_paused {
             return;
         }
-        consumer.fetching = true;
-        consumer.inner.fetch_waits = false;
-        consumer.inner.fetch_no += 1;
-        let no = consumer.inner.fetch_no;
-        let first = consumer.claims.iter().find(|claim| claim.ready).map(|claim| claim.part);
-        let leader = first.and_then(|part| self.part(part)?.leader);
-        if let Some(leader) = leader.filter(|_| self.shows_every_message()) {
-            self.send_message(at, MessageKind::Fetch, Place::Consumer(who), Place::Broker(leader));
+        if let Some(exception) = obstacle.filter(|_| consumer.inner.fetcher.has_records()) {
+            // The application would seek back after each poll, until its commit succeeds.
+            return self.throw_from_commit(at, who, exception);
         }
-        self.schedule_step(at + latency, who, ConsumerStep::FetchArrived(no));
-    }
-
-    /// Whether the picture has room to show each fetch and each record as a message of its own.
-    pub(super) fn shows_every_message(&self) -> bool {
-        self.settings().rate <= 100 && self.consumers.len() <= 12
-    }
-
-    /// Answers a fetch with the records that the brokers have. If they have none, the fetch waits at the brokers.
-    pub(super) fn answer_fetch(&mut self, at: Micros, who: ConsumerId, no: u32) {
-        let Some(consumer) = self.consumer(who).filter(|it| it.inner.fetch_no == no && it.fetching) else { return };
-        let most = self.settings().max_poll_records;
-        let n = consumer.claims.len();
-        let start = usize::from(consumer.inner.next_claim) % n.max(1);
-        let mut found: Vec<FetchedRecord> = Vec::new();
-        let mut leader = None;
-        for i in 0..n {
-            let Some(claim) = consumer.claims.get((start + i) % n).filter(|claim| claim.ready) else { continue };
-            let end = self.readable(claim.part).unwrap_or(0);
-            let room = (most - found.len()) as u64;
-            for offset in claim.position..end.min(claim.position.saturating_add(room)) {
-                let record = self.record(claim.part, offset).map_or(RecordId::MAX, |record| record.id);
-                found.push(FetchedRecord { part: claim.part, offset, record });
-            }
-            if leader.is_none() && !found.is_empty() {
-                leader = self.part(claim.part).and_then(|part| part.leader);
-            }
-            if found.len() >= most {
-                break;
-            }
+        let batch = self.take_batch(who);
+        self.send_fetches(at, who);
+        let Some(consumer) = self.consumer_mut(who).filter(|_| !batch.is_empty()) else { return };
+        consumer.unprocessed.extend(&batch);
+        consumer.inner.batch_polled = at;
+        let partitions = batch.chunk_by(|one, next| one.part == next.part);
+        consumer.inner.batch_starts = partitions.filter_map(<[_]>::first).map(|it| (it.part, it.offset)).collect();
+        self.journal.add_batch(at, who, &batch);
+        if commits_first {
+            self.commit(at, who, CommitCall::Sync);
         }
-        if found.is_empty() {
-            if let Some(consumer) = self.consumer_mut(who) {
-                consumer.inner.fetch_waits = true;
-            }
-            return;
-        }
-        let latency = self.settings().latency();
-        if let Some(leader) = leader.filter(|_| self.shows_every_message()) {
-            let kind = MessageKind::Fetched(found.len() as u16);
-            self.send_message(at, kind, Place::Broker(leader), Place::Consumer(who));
-        }
-        if let Some(consumer) = self.consumer_mut(who) {
-            consumer.inner.fetch_waits = false;
-            consumer.inner.next_claim = consumer.inner.next_claim.wrapping_add(1);
-        }
-        self.schedule_step(at + latency, who, ConsumerStep::Fetched(no, found.into()));
-    }
-
-    /// Answers a consumer's waiting fetch, because a partition has new records.
-    pub(super) fn data_arrived(&mut self, at: Micros, part: PartId) {
-        self.wake_second_group(at);
-        let Some(Holder::Reads(who)) = self.part(part).map(Partition::holder) else { return };
-        let Some(consumer) = self.consumer(who).filter(|it| it.fetching && it.inner.fetch_waits) else { return };
-        let no = consumer.inner.fetch_no;
-        self.answer_fetch(at, who, no);
-    }
-
-    pub(super) fn fetched(&mut self, at: Micros, who: ConsumerId, no: u32, records: &[FetchedRecord]) {
-        let before = self.settings().commit == Commit::BeforeBatch;
-        let there: Vec<FetchedRecord> = records.iter().filter(|it| self.is_still_in_log(**it)).copied().collect();
-        let Some(consumer) = self.consumer_mut(who).filter(|it| it.inner.fetch_no == no && it.fetching) else { return };
-        consumer.fetching = false;
-        consumer.last_poll = at;
-        for record in &there {
-            // If the consumer has lost a partition since the fetch, it drops the records of this partition.
-            let place = consumer.claims.binary_search_by_key(&record.part, |claim| claim.part);
-            let claim = place.ok().and_then(|place| consumer.claims.get_mut(place));
-            if let Some(claim) = claim.filter(|claim| claim.ready && claim.position == record.offset) {
-                claim.position += 1;
-                consumer.unprocessed.push_back(*record);
-            }
-        }
-        if before && !consumer.unprocessed.is_empty() {
-            self.commit(at, who, true);
-        }
-        self.journal.add_batch(at, who, &there);
         self.process_next(at, who);
     }
 
@@ -200,12 +153,12 @@ impl World {
     pub(super) fn process_next(&mut self, at: Micros, who: ConsumerId) {
         let inline = self.settings().processing == Processing::Inline;
         let Some(consumer) = self.consumer(who) else { return };
-        let waits = consumer.inner.revoking || (inline && consumer.inner.awaits_commit);
+        let waits = consumer.inner.leaving || (inline && (consumer.inner.revoking || consumer.inner.awaits_commit));
         if consumer.busy.is_none() && !waits {
             if let Some(next) = consumer.unprocessed.front().copied() {
                 self.begin_processing(at, who, next);
             } else if inline && self.settings().commit.follows_batch() && consumer.inner.uncommitted > 0 {
-                self.commit(at, who, true);
+                self.commit(at, who, CommitCall::Sync);
             }
         }
         self.poll_soon(at, who);
@@ -241,6 +194,9 @@ impl World {
             return;
         };
         let Some(next) = consumer.unprocessed.front().copied() else { return };
+        if self.settings().modern() && consumer.unprocessed.len() == 1 {
+            self.check_poll_interval(at, who);
+        }
         let (record, there) = (self.fetched_record(next), self.is_still_in_log(next));
         let poison = record.is_some_and(|it| self.fates.get(it.id as usize).is_some_and(|fate| fate.poison));
         self.journal.add_attempt(Attempt { who, job: next, at });
@@ -257,14 +213,15 @@ impl World {
             consumer.busy = None;
             consumer.unprocessed.pop_front();
             consumer.inner.uncommitted += 1;
-            let place = consumer.claims.binary_search_by_key(&next.part, |claim| claim.part);
-            if let Some(claim) = place.ok().and_then(|place| consumer.claims.get_mut(place)).filter(|_| there) {
+            if let Some(claim) = consumer.claim_mut(next.part).filter(|_| there) {
                 claim.done = claim.done.max(next.offset + 1);
             }
         }
         match record {
             Some(record) if poison => self.handle_failure(at, who, next, record, fails == OnFailure::RetryTopic),
-            Some(record) if self.settings().commit == Commit::Transaction => self.add_to_transaction(who, next, record),
+            Some(record) if self.settings().commit == Commit::Transaction => {
+                self.add_to_transaction(at, who, next, record)
+            }
             Some(record) => self.count_processed(at, who, next, record),
             None => {}
         }
@@ -323,118 +280,6 @@ impl World {
         }
     }
 
-    /// Commits offsets from the worker thread, after each batch and whenever no fetched records remain.
-    fn commit_from_worker(&mut self, at: Micros, who: ConsumerId) {
-        let after = self.settings().commit.follows_batch() && self.settings().processing == Processing::Worker;
-        let batch = self.settings().max_poll_records as u32;
-        let due =
-            |it: &Consumer| it.inner.uncommitted >= batch || (it.unprocessed.is_empty() && it.inner.uncommitted > 0);
-        if after && self.consumer(who).is_some_and(due) {
-            self.commit(at, who, false);
-        }
-    }
-
-    fn commit_if_due(&mut self, at: Micros, who: ConsumerId) {
-        let every = self.settings().commit_interval.micros();
-        let auto = self.commits_automatically();
-        let Some(consumer) = self.consumer_mut(who).filter(|_| auto) else { return };
-        if consumer.inner.next_commit <= at {
-            consumer.inner.next_commit = at + every;
-            self.commit(at, who, false);
-        }
-        self.schedule_auto_commit(who);
-    }
-
-    /// Schedules a poll for the next automatic commit, in case no records arrive until then.
-    pub(super) fn schedule_auto_commit(&mut self, who: ConsumerId) {
-        let auto = self.commits_automatically();
-        let due = |it: &&mut Consumer| it.inner.polls_to_commit_at.is_none_or(|tick| tick > it.inner.next_commit);
-        let Some(consumer) = self.consumer_mut(who).filter(|_| auto).filter(due) else { return };
-        let next = consumer.inner.next_commit;
-        consumer.inner.polls_to_commit_at = Some(next);
-        self.schedule_step(next, who, ConsumerStep::PollToCommit);
-    }
-
-    pub(super) fn poll_to_commit(&mut self, at: Micros, who: ConsumerId) {
-        // Ignore this wake-up unless an auto-commit poll is due. It may be overdue if the consumer hung.
-        let Some(consumer) =
-            self.consumer_mut(who).filter(|it| it.inner.polls_to_commit_at.is_some_and(|tick| tick <= at))
-        else {
-            return;
-        };
-        consumer.inner.polls_to_commit_at = None;
-        self.poll(at, who);
-    }
-
-    /// Commits the offsets that have changed. `wait`: the consumer waits for the answer.
-    pub(super) fn commit(&mut self, at: Micros, who: ConsumerId, wait: bool) {
-        // Automatic commits, and commits before a batch is processed, cover all fetched records. Other commits cover
-        // only processed records.
-        let fetched = !self.settings().commit.follows_batch();
-        let classic = !self.settings().modern();
-        let Some(consumer) = self.consumer(who) else { return };
-        let joining = consumer.inner.awaits_join && matches!(consumer.phase, Phase::Joining | Phase::Syncing);
-        if classic && (consumer.epoch < 0 || joining) {
-            // While a client is outside the group or still joining, its commit fails locally and no request is sent.
-            // Kafka's `ConsumerCoordinator.sendOffsetCommitRequest` fails with `CommitFailedException` or
-            // `RebalanceInProgressException`.
-            return;
-        }
-        let offset = |claim: &Claim| if fetched { claim.position } else { claim.done };
-        // With `earliest`, a missing offset has the same effect as offset 0, so that needs no commit.
-        let implied = (self.settings().reset == OffsetReset::Earliest).then_some(0);
-        let changed = |claim: &&Claim| {
-            let other =
-                |part: &Partition| part.committed.or(implied) != Some(offset(claim)) || part.truncated_at.is_some();
-            claim.ready && self.part(claim.part).is_some_and(other)
-        };
-        let offsets: Vec<(PartId, u64)> =
-            consumer.claims.iter().filter(changed).map(|claim| (claim.part, offset(claim))).collect();
-        if offsets.is_empty() || !consumer.inner.connected {
-            if let Some(consumer) = self.consumer_mut(who).filter(|_| offsets.is_empty()) {
-                consumer.inner.uncommitted = 0;
-            } else if wait {
-                // There is no coordinator: the commit waits until one is found.
-                if let Some(consumer) = self.consumer_mut(who) {
-                    consumer.inner.awaits_commit = true;
-                }
-            }
-            return;
-        }
-        if let Some(consumer) = self.consumer_mut(who) {
-            consumer.inner.uncommitted = 0;
-            consumer.inner.awaits_commit = wait;
-        }
-        self.stats.commits += 1;
-        self.send_commit(at, who, offsets);
-    }
-
-    /// Handles the answer to a commit. `fresh`: the commit was sent in the consumer's current generation.
-    pub(super) fn commit_answered(&mut self, at: Micros, who: ConsumerId, error: &'static str, fresh: bool) {
-        let refused = !error.is_empty();
-        if refused {
-            self.stats.commits_refused += 1;
-            self.report_commit_refused(at, who, error);
-        }
-        let modern = self.settings().modern();
-        let Some(consumer) = self.consumer_mut(who) else { return };
-        let waited = std::mem::replace(&mut consumer.inner.awaits_commit, false);
-        match error {
-            _ if !fresh => {}
-            "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION" | "STALE_MEMBER_EPOCH" | "FENCED_MEMBER_EPOCH" => {
-                self.membership_rejected(at, who, error);
-            }
-            "FENCED_INSTANCE_ID" => return self.fenced(at, who, Error::FencedInstanceId),
-            "REBALANCE_IN_PROGRESS" => {
-                consumer.inner.must_join = !modern;
-            }
-            _ => {}
-        }
-        if waited {
-            self.process_next(at, who);
-        }
-    }
-
     /// Drops fetched records of partitions that the consumer no longer owns.
     pub(super) fn drop_lost_records(&mut self, who: ConsumerId) {
         let Some(consumer) = self.consumer_mut(who) else { return };
@@ -448,12 +293,6 @@ impl World {
             (busy && i == 1) || mine(record.part)
         });
         consumer.claims = claims;
-        if consumer.fetching && consumer.inner.fetch_waits {
-            // Cancel the pending fetch, which may include partitions that the consumer no longer owns.
-            consumer.fetching = false;
-            consumer.inner.fetch_waits = false;
-            consumer.inner.fetch_no += 1;
-        }
     }
 
     /// Whether the log still has a fetched record at the same offset.
@@ -507,25 +346,22 @@ impl World {
             .collect();
         let Some(consumer) = self.consumer_mut(who) else { return };
         let epoch = consumer.epoch;
+        consumer.inner.fetcher.cancel_waiting();
         for (part, start) in starts {
-            let place = consumer.claims.binary_search_by_key(&part, |claim| claim.part);
-            if let Some(claim) = place.ok().and_then(|place| consumer.claims.get_mut(place)).filter(|it| !it.ready) {
+            if let Some(claim) = consumer.claim_mut(part).filter(|it| !it.ready) {
                 *claim = Claim { part, position: start, done: start, paused: false, ready: true };
                 begun.push((part, start));
             }
         }
         for (part, start) in &begun {
-            self.set_holder(at, *part, Holder::Reads(who), epoch);
+            // A member that was removed while it hung does not displace the partition's new owner.
+            if self.part(*part).is_some_and(|it| it.holder().reader().is_none()) || self.is_still_member(who) {
+                self.set_holder(at, *part, Holder::Reads(who), epoch);
+            }
             self.watch_start(at, who, *part, *start);
         }
         self.report_reading(at, who, &begun);
         self.update_rebalance(at);
-        if let Some(consumer) = self.consumer_mut(who).filter(|it| it.fetching && it.inner.fetch_waits) {
-            // Cancel the pending fetch, so that the next fetch includes the newly assigned partitions.
-            consumer.fetching = false;
-            consumer.inner.fetch_waits = false;
-            consumer.inner.fetch_no += 1;
-        }
         self.poll_soon(at, who);
     }
 

@@ -1,6 +1,6 @@
 //! The names of the settings in the configuration of Kafka and Kubernetes.
 
-use crate::settings::{AssignorChoice, Commit, InitialGroup, Setting};
+use crate::settings::{Acks, AssignorChoice, Commit, InitialGroup, Setting};
 use explainer::RealName;
 
 pub fn all() -> Vec<RealName> {
@@ -17,7 +17,7 @@ pub fn all() -> Vec<RealName> {
         RealName::new(Setting::ReplicationFactor, "default.replication.factor"),
         RealName::new(Setting::Acks, "acks"),
         RealName::new(Setting::MinInSync, "min.insync.replicas").needing(Setting::ReplicationFactor.to(3)),
-        RealName::new(Setting::Idempotent, "enable.idempotence"),
+        RealName::new(Setting::Idempotent, "enable.idempotence").needing(Setting::Acks.to(Acks::All)),
         RealName::new(Setting::UncleanElection, "unclean.leader.election.enable"),
         RealName::new(Setting::MaxPollRecords, "max.poll.records"),
         RealName::new(Setting::CommitInterval, "auto.commit.interval.ms").needing(Setting::Commit.to(Commit::Auto)),

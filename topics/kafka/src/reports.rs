@@ -110,7 +110,7 @@ impl World {
         self.push_event(at, format!("C{} wakes up", who + 1), text.into(), tone, Some(consumer(who)));
     }
 
-    fn is_still_member(&self, who: ConsumerId) -> bool {
+    pub(super) fn is_still_member(&self, who: ConsumerId) -> bool {
         let Some(member) = self.consumer(who).and_then(|it| it.member.clone()) else { return false };
         self.group_view().members.iter().any(|it| it.who == Some(who)) && self.members.contains_key(&member)
     }
@@ -155,7 +155,12 @@ impl World {
                  session ends",
             ),
         };
-        let text = format!("It has not polled for {poll} s (max.poll.interval), {what}.");
+        let cause = if self.consumer(who).is_some_and(|it| it.inner.batch_polled > it.last_poll) {
+            "Only every second poll has restarted its timer, and two batches took over"
+        } else {
+            "It has not polled for"
+        };
+        let text = format!("{cause} {poll} s (max.poll.interval), {what}.");
         self.push_event(at, format!("C{} {head}", who + 1), text, Tone::Bad, Some(consumer(who)));
     }
 
@@ -269,7 +274,7 @@ impl World {
     }
 
     pub(super) fn report_commit_refused(&mut self, at: Micros, who: ConsumerId, error: &'static str) {
-        let text = "The partition’s new consumer will process all records since the last commit again.";
+        let text = "The committed offsets stay where they were, and a partition’s next consumer begins there.";
         let head = format!("C{}’s commit is refused: {error}", who + 1);
         self.push_event(at, head, text.into(), Tone::Warn, Some(consumer(who)));
     }
@@ -282,7 +287,12 @@ impl World {
             format!("{} are removed", count(gone.len(), "member"))
         };
         let waits = self.consumer(*first).is_some_and(|it| it.phase == Phase::Joining);
+        let is_busy = self.consumer(*first).is_some_and(|it| it.inner.unread_join.is_some());
         let text = match timer {
+            Timer::Heartbeat(_) if is_busy => {
+                "Its session has ended: after a JoinGroup, heartbeats resume only at a poll, and it is still busy."
+                    .into()
+            }
             Timer::Heartbeat(_) if waits => {
                 "It has waited for five minutes to join, the longest time for a new member.".to_string()
             }

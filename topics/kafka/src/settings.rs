@@ -1,5 +1,6 @@
 //! The settings of the Kafka explainer. Help texts give Kafka's default value where there is one.
 
+use crate::group::types::Config;
 use crate::model::{Assignor, Protocol};
 use crate::world::MAX_PARTITIONS;
 use explainer::words::{count, number};
@@ -235,7 +236,7 @@ explainer::settings! {
         #[setting("min-isr", "Minimum in-sync replicas", Kind::linear(1, 5))]
         min_in_sync: usize = 1,
         /// Whether producers number their records, so that a leader recognises a retry and appends no duplicate.
-        /// Kafka’s default: on.
+        /// Kafka’s default: on with acks=all. With other acks, it is always off.
         #[setting("idempotent", "Idempotent producer")]
         idempotent: bool = true,
         /// The extra delay before a follower replica receives a record from the partition’s leader.
@@ -248,17 +249,19 @@ explainer::settings! {
         /// How far a record’s processing time can be above or below the average, as a percentage.
         #[setting("spread", "Variation of processing time", Kind::linear(0, 100))]
         processing_spread: Percent = 50,
-        /// How many records one poll returns, at most. Kafka’s default: 500.
+        /// How many records one poll returns, at most. The client fetches more, and keeps them for the next polls.
+        /// Kafka’s default: 500.
         #[setting("batch", "Records per poll", Kind::log(1, 5_000))]
         max_poll_records: usize = 10,
         /// The time between two automatic commits. Kafka’s default: 5,000 ms.
         #[setting("every", "Auto-commit interval", Kind::log(100, 60_000))]
         commit_interval: Millis = 5_000,
-        /// The group removes a member after this long without a heartbeat. Kafka’s default: 45 s (45000 ms).
+        /// The group removes a member after this long without a heartbeat. Kafka’s default: 45 s (45000 ms). With
+        /// KIP-848, it is set on the broker, which by default allows 45 to 60 s.
         #[setting("session", "Session timeout", Kind::log(1, 1_800))]
         session_timeout: Seconds = 45,
-        /// The time between two heartbeats of a consumer. Kafka’s default: 3 s (3000 ms). The newer group protocol
-        /// (KIP-848) ignores this setting, and uses the broker’s 5 s.
+        /// The time between two heartbeats of a consumer. Kafka’s default: 3 s (3000 ms). With KIP-848, the broker
+        /// sets 5 s, and a client that has this setting refuses to start.
         #[setting("heartbeat", "Heartbeat interval", Kind::linear(1, 120))]
         heartbeat_interval: Seconds = 3,
         /// A consumer leaves the group after this long without polling for records. Kafka’s default: 300 s (300000 ms).
@@ -296,7 +299,7 @@ explainer::settings! {
         #[setting("span", "Production time", Kind::log(5, 3_600))]
         production_time: Seconds = 60,
         /// How often clients refresh their metadata to discover new partitions. Kafka’s default: 300 s (300000 ms).
-        /// With KIP-848, consumers discover new partitions at once, but producers do not.
+        /// With KIP-848, consumers get new partitions with their next heartbeats, but producers still wait.
         #[setting("metadata", "Metadata refresh interval", Kind::log(1, 300))]
         metadata_max_age: Seconds = 300,
         /// Whether the consumer group is already running when the simulation starts, or its consumers still have to
@@ -316,6 +319,10 @@ explainer::settings! {
         /// A pasted group keeps its own.
         #[setting("client-id", "Client ids")]
         client_ids: ClientIds = ClientIds::Own,
+        /// Whether a consumer commits in its onPartitionsRevoked callback. Without that, the next owner repeats what a
+        /// cooperative member has processed during the rebalance. With a processing thread, commit only finished work.
+        #[setting("revoke-commit", "Commit on revocation")]
+        commits_on_revocation: bool = false,
     }
 }
 
@@ -353,6 +360,7 @@ impl SettingRules for Settings {
         Setting::InitialGroup,
         Setting::SpreadsKeysEvenly,
         Setting::ClientIds,
+        Setting::CommitsOnRevocation,
     ];
 
     fn versus() -> Vec<Assignment> {
@@ -365,6 +373,8 @@ impl SettingRules for Settings {
             Setting::SecondGroupDelay => self.side_by_side == SideBySide::Off,
             Setting::HotKeyShare | Setting::SpreadsKeysEvenly => self.keys > 0,
             Setting::MinInSync => self.replication_factor > 1,
+            Setting::Idempotent => self.acks == Acks::All,
+            Setting::CommitsOnRevocation => matches!(self.commit, Commit::Auto | Commit::AfterBatch),
             Setting::CommitInterval => self.commit == Commit::Auto,
             Setting::HeartbeatInterval | Setting::InitialRebalanceDelay => !self.modern(),
             Setting::OnFailure => self.poison_share > Percent(0),
@@ -446,6 +456,16 @@ impl SettingRules for Settings {
         }
         // With KIP-848, the broker sets the session timeout and the heartbeat interval.
         if self.modern() {
+            let heartbeat = Config::default().consumer_heartbeat_interval;
+            if self.session_timeout.micros() <= heartbeat {
+                let why = format!(
+                    "A broker refuses a session timeout of {} s: with KIP-848, it must exceed the heartbeat interval of \
+                     {} s. By default, it allows only 45 to 60 s.",
+                    self.session_timeout.0,
+                    heartbeat / SECOND
+                );
+                all.push((Setting::SessionTimeout, why));
+            }
             return all;
         }
         if self.heartbeat_interval >= self.session_timeout {
@@ -484,6 +504,10 @@ impl Settings {
     /// Whether the assignor divides each topic without regard to the others.
     pub fn assigns_by_topic(&self) -> bool {
         matches!(self.assignor, AssignorChoice::Range | AssignorChoice::ServerRange)
+    }
+    /// Whether `onPartitionsRevoked` commits, and can have something to commit.
+    pub fn commits_in_callback(&self) -> bool {
+        self.commits_on_revocation && self.matters(Setting::CommitsOnRevocation)
     }
     pub fn has_retry_topic(&self) -> bool {
         self.poison_share > Percent(0) && self.on_failure == OnFailure::RetryTopic

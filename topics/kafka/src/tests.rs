@@ -18,11 +18,11 @@ fn a_group_that_has_read_everything_has_no_lag() {
     }
 }
 
-/// With slow batches and a short `max.poll.interval`, members are removed again and again, each time with a rebalance.
+/// A member that has exceeded `max.poll.interval` works on, and the rebalance ends without it.
 #[test]
 fn who_is_out_is_not_waited_for() {
-    let slow = [("consumers", "2"), ("rate", "4"), ("process", "1000"), ("spread", "0"), ("poll", "8")];
-    let run = world(&slow, &[], 40.0);
+    let slow = [("consumers", "2"), ("rate", "1"), ("process", "1000"), ("spread", "0"), ("poll", "8")];
+    let run = world(&slow, &[(2.0, Action::Slow(1, 30))], 20.0);
     let over = run.rebalances.iter().filter(|it| it.ended.is_some()).count();
     assert_eq!(over as i32, run.group_view().epoch - 1, "one for each generation");
     let (first, second) = (&run.consumers[0], &run.consumers[1]);
@@ -64,15 +64,15 @@ fn without_members_nothing_changes_hands() {
     assert_eq!(run.rebalances.iter().map(|it| &*it.cause).collect::<Vec<_>>(), ["C4 joins"]);
 }
 
-/// Pins two figures that lessons hard-code: an eager join leaves partitions unread for a total of 2 s with 6
-/// partitions, and about 54 s with 60.
+/// Pins two figures that lessons hard-code: an eager join leaves partitions unread for a total of 1 s with 6
+/// partitions, and about 32 s with 60.
 #[test]
 fn what_an_eager_join_costs() {
     let Pauses { total: six, longest } = world(&[], &[(2.0, Action::Join)], 9.0).pauses(0, 9 * SECOND);
-    assert!((1_800 * MS..2_200 * MS).contains(&six) && (400 * MS..600 * MS).contains(&longest), "{six} {longest}");
+    assert!((900 * MS..1_100 * MS).contains(&six) && (200 * MS..300 * MS).contains(&longest), "{six} {longest}");
     let many = [("partitions", "60"), ("consumers", "6"), ("rate", "60")];
     let sixty = world(&many, &[(2.0, Action::Join)], 12.0).pauses(0, 12 * SECOND).total;
-    assert!((52 * SECOND..56 * SECOND).contains(&sixty), "{sixty}");
+    assert!((31 * SECOND..33 * SECOND).contains(&sixty), "{sixty}");
 }
 
 /// The headings and texts of all events.

@@ -2,7 +2,7 @@
 //! pauses without traffic.
 
 use crate::reports::secs;
-use crate::settings::{MAX_RECORDS, Processing, Setting, Settings};
+use crate::settings::{Commit, MAX_RECORDS, Processing, Setting, Settings};
 use crate::world::World;
 use explainer::words::{count, duration, number, quantity};
 use sim::{MS, Micros, SECOND};
@@ -16,7 +16,7 @@ pub struct Overload {
     pub round_trip: Option<RoundTrip>,
 }
 
-/// The time that a consumer waits for each batch of records.
+/// The time that a consumer waits for the commit of each batch.
 #[derive(Clone, Copy, Debug)]
 pub struct RoundTrip {
     time: Micros,
@@ -25,7 +25,7 @@ pub struct RoundTrip {
 
 impl RoundTrip {
     fn words(self) -> String {
-        format!("{} ms round trip per poll of {}", number(self.time / MS), count(self.records, "record"))
+        format!("{} ms round trip per commit of {}", number(self.time / MS), count(self.records, "record"))
     }
 }
 
@@ -50,16 +50,13 @@ impl Settings {
     /// Compares a rate with what this many consumers handle if each has a partition, and gets only full batches.
     pub fn overload(&self, rate: u32, readers: usize) -> Option<Overload> {
         let work = self.full_batch_time();
-        let fetch = 2 * self.latency();
-        let per_batch = match self.processing {
-            Processing::Inline => work + fetch,
-            Processing::Worker => work.max(fetch),
-        };
+        let waits_for_commits = self.processing == Processing::Inline && self.commit != Commit::Auto;
+        let commit = if waits_for_commits { 2 * self.latency() } else { 0 };
         let per_second =
             |per_batch: Micros| (readers * self.max_poll_records) as f64 * SECOND as f64 / per_batch as f64;
-        let capacity = per_second(per_batch);
-        let fetches_limit = fetch > work || per_second(work) > f64::from(rate);
-        let round_trip = fetches_limit.then_some(RoundTrip { time: fetch, records: self.max_poll_records });
+        let capacity = per_second(work + commit);
+        let commits_limit = commit > work || per_second(work) > f64::from(rate);
+        let round_trip = commits_limit.then_some(RoundTrip { time: commit, records: self.max_poll_records });
         (readers > 0 && f64::from(rate) > capacity).then_some(Overload { rate, capacity, round_trip })
     }
 
@@ -75,6 +72,13 @@ impl Settings {
                 duration(self.max_poll_interval.micros())
             );
             all.push((Setting::MaxPollInterval, why));
+        } else if self.modern()
+            && self.processing == Processing::Inline
+            && 2 * self.full_batch_time() >= self.max_poll_interval.micros()
+        {
+            let why = "With KIP-848 and a backlog, the Java client 4.3 restarts this timer only at every second poll. Leave \
+                       room for two full batches.";
+            all.push((Setting::MaxPollInterval, why.into()));
         }
         let pooled_topics = if self.assigns_by_topic() { 1 } else { self.topics };
         let readers = self.consumers.min(pooled_topics * self.partitions_per_topic() as usize);
@@ -88,8 +92,8 @@ impl Settings {
             );
             all.push(match overload.round_trip {
                 Some(trip) => {
-                    let remedy = "Raise max.poll.records, or lower the network latency. Kafka’s client fetches ahead, \
-                                  so it loses less time than this model.";
+                    let remedy =
+                        "A larger max.poll.records needs fewer commits, but a crash then affects more records.";
                     (Setting::MaxPollRecords, format!("{why} The cause is the {}. {remedy}", trip.words()))
                 }
                 None => (Setting::ProcessingTime, why),

@@ -1,8 +1,12 @@
 //! Transactions: the result of a record counts only when the coordinator accepts the commit of its offset.
 
+use crate::commits::CommitCall;
 use crate::types::{ConsumerId, FetchedRecord, PartId, Record};
 use crate::world::World;
-use sim::Micros;
+use sim::{Micros, SECOND};
+
+/// `transaction.timeout.ms`, which counts from a transaction's first result.
+const TIMEOUT: Micros = 60 * SECOND;
 
 /// A result that a consumer has written in a transaction which is not committed.
 #[derive(Clone, Copy, Hash)]
@@ -10,20 +14,30 @@ pub struct OpenResult {
     who: ConsumerId,
     job: FetchedRecord,
     record: Record,
+    written: Micros,
 }
 
 impl World {
-    pub(super) fn add_to_transaction(&mut self, who: ConsumerId, job: FetchedRecord, record: Record) {
+    pub(super) fn add_to_transaction(&mut self, at: Micros, who: ConsumerId, job: FetchedRecord, record: Record) {
         // A consumer that reads an offset again has aborted the transaction in which it read that offset before.
         self.open_results.retain(|it| (it.who, it.job.part) != (who, job.part) || it.job.offset < job.offset);
-        self.open_results.push(OpenResult { who, job, record });
+        self.open_results.push(OpenResult { who, job, record, written: at });
     }
 
-    /// Commits a finished batch again, because a rebalance may have made its commit fail.
+    pub(super) fn has_transaction_expired(&self, at: Micros, who: ConsumerId) -> bool {
+        let polled = self.consumer(who).map_or(0, |it| it.inner.batch_polled);
+        self.open_results.iter().any(|it| it.who == who && it.written > polled && it.written + TIMEOUT < at)
+    }
+
+    pub(super) fn abort_transaction(&mut self, who: ConsumerId) {
+        self.open_results.retain(|it| it.who != who);
+    }
+
+    /// Commits a worker thread's finished batch again, because a rebalance may have made its commit fail.
     pub(super) fn retry_transaction(&mut self, at: Micros, who: ConsumerId) {
         let is_finished = self.consumer(who).is_some_and(|it| it.unprocessed.is_empty());
-        if is_finished && self.open_results.iter().any(|it| it.who == who) {
-            self.commit(at, who, false);
+        if is_finished && !self.processes_in_poll_loop() && self.open_results.iter().any(|it| it.who == who) {
+            self.commit(at, who, CommitCall::Async);
         }
     }
 

@@ -230,7 +230,7 @@ pub enum Phase {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
     pub part: PartId,
-    /// The offset of the next record to fetch.
+    /// The offset of the next record that a poll returns.
     pub position: u64,
     /// The offset of the next record to process.
     pub done: u64,
@@ -280,8 +280,6 @@ pub struct Consumer {
     /// When the processing of the first record in `unprocessed` began, and when it ends. `None`: the consumer processes
     /// no record now.
     pub busy: Option<(Micros, Micros)>,
-    /// Whether the consumer waits for the answer to a fetch.
-    pub fetching: bool,
     pub last_poll: Micros,
     /// The start and end time of the consumer's current hang, if any.
     pub hangs: Option<(Micros, Micros)>,
@@ -321,6 +319,10 @@ impl Consumer {
     pub fn claim(&self, part: PartId) -> Option<&Claim> {
         let place = self.claims.binary_search_by_key(&part, |claim| claim.part).ok()?;
         self.claims.get(place)
+    }
+    pub(super) fn claim_mut(&mut self, part: PartId) -> Option<&mut Claim> {
+        let place = self.claims.binary_search_by_key(&part, |claim| claim.part).ok()?;
+        self.claims.get_mut(place)
     }
 }
 

@@ -141,6 +141,13 @@ impl World {
         let earliest = |ends: &[Option<Micros>]| ends.iter().flatten().copied().fold(rest.end, Micros::min);
         if let Some(owner) = last_owner(part, at).and_then(|who| self.consumer(who)) {
             let (phase, phase_end) = owner.phase_at(at);
+            // With KIP-848, the old owner confirms its revocation only after the batch that it began right then.
+            let mut polls = self.late_polls.from(self.late_polls.partition_point(|poll| poll.until <= at));
+            if self.settings().modern()
+                && let Some(poll) = polls.find(|poll| poll.who == owner.id && poll.from == at)
+            {
+                return (Wait::Batch, earliest(&[Some(poll.until)]));
+            }
             let wait = match phase {
                 Phase::Revoking => Some(Wait::Revoke),
                 _ if holder == Holder::Nobody => None,

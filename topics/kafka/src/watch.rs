@@ -10,6 +10,8 @@ use sim::Micros;
 pub struct InvariantChecker {
     /// The broken invariants, each with its key, the time when it broke, and a counterexample.
     pub broken: Violations,
+    /// The latest time at which a partition waited for a fault to end.
+    pub(super) last_fault: Micros,
     /// For each partition, the offset up to which records are processed or known to be skipped.
     passed: Vec<u64>,
     /// For each topic, producer and key, the record that was processed last.

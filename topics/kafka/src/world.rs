@@ -4,9 +4,11 @@ use crate::cluster::{Cluster, ClusterTask};
 use crate::consumer::{ConsumerStep, ConsumerTask};
 use crate::coordination::Group;
 use crate::deploy::Deploy;
+use crate::exceptions::Exception;
 use crate::group::types::Id;
 use crate::import::Data;
 use crate::journal::Journal;
+use crate::measured::ScriptId;
 use crate::model::Tp;
 use crate::producer::{Producer, ProducerTask};
 use crate::second_group::{SecondGroup, SecondGroupTask};
@@ -80,7 +82,7 @@ impl Hash for RandomStreams {
 }
 
 impl RandomStreams {
-    fn new(seed: u64) -> RandomStreams {
+    pub(super) fn new(seed: u64) -> RandomStreams {
         RandomStreams {
             arrivals: stream(seed, "kafka arrivals"),
             keys: stream(seed, "kafka keys"),
@@ -145,10 +147,15 @@ pub struct World {
     pub(super) quiet_since: Micros,
     /// The time of the user's last action.
     pub(super) last_action: Micros,
+    pub(super) script: ScriptId,
     /// When the last timer that an action has started is due.
     pub(super) last_timer: Micros,
     /// How often a consumer has exceeded `max.poll.interval.ms`.
     pub poll_timeouts: u32,
+    /// How often the coordinator has removed a member because a timer ran out.
+    pub evictions: u32,
+    /// Each kind of exception that a consumer has thrown, once.
+    pub(super) exceptions: Vec<Exception>,
     pub(super) readers: Rc<Vec<Option<ConsumerId>>>,
     pub rollout: Deploy,
     /// When each consumer last reprocessed a record. Used to merge consecutive repeats into one event.
@@ -228,8 +235,11 @@ impl Simulation for World {
             last_assignment_inputs: 0,
             quiet_since: 0,
             last_action: 0,
+            script: ScriptId::new(settings, seed),
             last_timer: 0,
             poll_timeouts: 0,
+            evictions: 0,
+            exceptions: Vec::new(),
             readers: Rc::default(),
             rollout: Deploy::default(),
             repeats: Vec::new(),
@@ -271,9 +281,9 @@ impl Simulation for World {
             let timer = self.next_group_timer().filter(|at| *at <= to);
             let next = self.queue.next_at().filter(|at| *at <= to);
             match (next, timer) {
-                // If a scheduled event and a timer of the coordinator are due at the same moment, the scheduled event
-                // comes first.
-                (Some(next), Some(timer)) if next > timer => self.fire(timer),
+                // If a scheduled event and a timer of the coordinator are due at the same moment, the timer comes
+                // first. A real heartbeat is always a little late, and so learns of a session that has just ended.
+                (Some(next), Some(timer)) if next >= timer => self.fire(timer),
                 (None, Some(timer)) => self.fire(timer),
                 (None, None) => break,
                 _ => {
@@ -358,6 +368,7 @@ impl World {
         self.late_polls = CowVec::default();
         self.rebalances = CowVec::default();
         self.stats = Stats::default();
+        self.evictions = 0;
         self.events = Rc::default();
         self.captions = Rc::default();
         self.cause = None;
@@ -391,6 +402,7 @@ impl World {
     }
 
     fn sample_lag(&mut self, at: Micros) {
+        self.watch_recovery(at);
         let lag = self.lag().min(u64::from(u32::MAX)) as u32;
         self.stats.lag.push((at, lag));
         let each = self.partitions.iter().take(MAX_LAG_CURVES);

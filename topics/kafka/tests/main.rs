@@ -9,6 +9,8 @@ mod kafka_trace;
 mod offset_reset;
 mod operator;
 mod own_names;
+mod real_cluster;
+mod recovery;
 mod regressions;
 mod same_numbers;
 mod traffic;
@@ -20,6 +22,8 @@ laws::suite!(walk_steps: 150, must_hold: must_hold);
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "one-owner" | "commits" | "least-moves" => true,
+        // A static member that restarts forgets that it owes the group a second round.
+        "recovers" => facts.is("static", &["off"]) || !facts.is("assignor", &["cooperative-sticky"]),
         "acked" => facts.is("acks", &["all"]) && facts.is("unclean", &["off"]),
         "processed" => {
             facts.is("commit", &["after"]) && facts.is("work", &["inline"]) && facts.is("reset", &["earliest"])

@@ -27,7 +27,8 @@ fn partitions_that_all_members_lost_may_go_to_any_member() {
     let events = player.all_events();
     let empty = events.iter().position(|event| event.head.starts_with("The group is empty")).expect("all were removed");
     let over = events.iter().skip(empty).find(|event| event.head.starts_with("The rebalance took"));
-    assert!(over.is_some_and(|event| event.text.contains("2 of 6 partitions moved")), "{over:?}");
+    // The partitions have had no owner since the removal, so none counts as moved.
+    assert!(over.is_some_and(|event| event.text.contains("No partition moved")), "{over:?}");
     assert!(player.all_checks().iter().any(|check| check.key == "least-moves" && check.verdict == Verdict::Holds));
 }
 
@@ -43,7 +44,7 @@ fn a_member_that_comes_back_after_a_rebalance_claims_no_partitions() {
     assert_eq!(bad, []);
     let over = player.events().iter().rev().find(|event| event.head.starts_with("The rebalance took"));
     assert!(
-        over.is_some_and(|event| event.text.contains("21 of 100 partitions moved, though 13 would have been enough")),
+        over.is_some_and(|event| event.text.contains("25 of 100 partitions moved, though 17 would have been enough")),
         "{over:?}"
     );
     assert!(player.all_checks().iter().any(|check| check.key == "least-moves" && check.verdict == Verdict::Holds));
@@ -108,8 +109,7 @@ fn moves_from_before_new_partitions_appeared_are_no_fault() {
 /// others read by then. Kafka's client drops all partitions when UNKNOWN_MEMBER_ID is the answer to its JoinGroup.
 #[test]
 fn a_removed_member_that_joins_again_keeps_no_partitions() {
-    let sleepy =
-        "#/kafka?assignor=cooperative-sticky&topics=3&session=35&do=0s:hang(2,40);1.1s:unsubscribe(2,payments)";
+    let sleepy = "#/kafka?assignor=cooperative-sticky&topics=3&session=35&commit=after&rate=1&do=2.5s:hang(2,34);3.1s:unsubscribe(2,payments)";
     let (player, bad) = (crate::ENTRY.open)(&link::parse(sleepy).0);
     assert_eq!(bad, []);
     let events = player.all_events();

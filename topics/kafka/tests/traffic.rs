@@ -45,7 +45,7 @@ fn a_deploy_that_outlasts_the_traffic_has_a_warning() {
 #[test]
 fn the_capacity_in_the_warning_is_what_a_busy_group_processes() {
     for change in [("batch", "10"), ("batch", "1"), ("work", "worker"), ("consumers", "8")] {
-        let busy = [("rate", "500"), ("process", "30"), ("keys", "1000"), ("copies", "1"), change];
+        let busy = [("rate", "500"), ("process", "30"), ("keys", "1000"), ("copies", "1"), ("commit", "after"), change];
         let run = world(&busy, &[], 20.0);
         let (told, measured) = (run.overload().expect("an overload").capacity, run.stats.processed as f64 / 20.0);
         assert!((0.95..1.02).contains(&(measured / told)), "{change:?}: {measured} of {told}");
@@ -61,7 +61,11 @@ fn the_warning_names_round_trips_if_larger_polls_end_the_overload() {
     for (net, process, is_named) in [("250", "5", true), ("20", "8", true), ("1", "30", false)] {
         let busy = [("consumers", "6"), ("rate", "600"), ("keys", "1000"), ("net", net), ("process", process)];
         let [small, large] = ["10", "500"].map(|batch| {
-            world(&[&busy[..], &[("partitions", "24"), ("copies", "1"), ("batch", batch)]].concat(), &[], 8.0)
+            world(
+                &[&busy[..], &[("partitions", "24"), ("copies", "1"), ("commit", "after"), ("batch", batch)]].concat(),
+                &[],
+                8.0,
+            )
         });
         assert!(small.overload().is_some() && large.overload().is_none() == is_named, "{busy:?}");
         let [stage, _] = stage_and_strip(&small);
@@ -69,4 +73,10 @@ fn the_warning_names_round_trips_if_larger_polls_end_the_overload() {
         assert_eq!(label(&small, "lag").contains("round trip"), is_named);
         assert_eq!(has_caveat(&small, Setting::MaxPollRecords), is_named);
     }
+}
+
+#[test]
+fn small_polls_cost_nothing_with_automatic_commits() {
+    let run = world(&[("rate", "100"), ("process", "5"), ("keys", "1000"), ("batch", "1")], &[], 20.0);
+    assert!(run.unprocessed() < 30 && run.settings().caveats().is_empty(), "{}", run.unprocessed());
 }

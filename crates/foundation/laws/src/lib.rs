@@ -1,9 +1,9 @@
 //! The invariant tests that every topic must pass. A topic's `tests/main.rs` calls `suite!` to define them.
 
 pub mod agreement;
-pub mod comparison;
 pub mod article;
 pub mod bad_inputs;
+pub mod comparison;
 pub mod digests;
 pub mod exercises;
 pub mod facts;

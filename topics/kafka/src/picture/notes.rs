@@ -182,7 +182,12 @@ impl Picture<'_> {
                     ("is stuck on a poison record", "Everything behind it waits.")
                 }
                 _ if who.slow_record().is_some_and(|it| it.until - it.from > longest_usual) => {
-                    ("is busy with one slow record", "Heartbeats go on meanwhile.")
+                    let detail = if world.is_stuck_in_join(who) {
+                        "In mid-join, no heartbeats are sent."
+                    } else {
+                        "Heartbeats go on meanwhile."
+                    };
+                    ("is busy with one slow record", detail)
                 }
                 _ => continue,
             };

@@ -120,7 +120,11 @@ impl Picture<'_> {
             rest = after;
         }
         let [longest, total, rebalances] = self.costs();
-        let mut words = longest;
+        let mut words = match self.world.measured_longest_pause().map(length) {
+            Some(real) if is_phone => longest.then(Text::new(&format!("(real: {real})")).small()),
+            Some(real) => longest.then(Text::new(&format!("(real Kafka: {real})")).small()),
+            None => longest,
+        };
         for more in [total, rebalances] {
             let longer = words.clone().then(Text::soft("·").optional()).then(more);
             if is_phone || sketch.width_of(&longer) > rest.w {

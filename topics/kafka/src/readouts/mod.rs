@@ -36,6 +36,11 @@ const CLAIMS: &[Claim] = &[
         "A committed offset went back",
     ),
     Claim::new(
+        crate::recovery::CHECK,
+        "After the faults end, every partition is read again",
+        "A partition stayed unread after the faults had ended",
+    ),
+    Claim::new(
         "least-moves",
         "A sticky assignor moves no more partitions than it must",
         "A sticky assignor moved more partitions than it had to",
@@ -322,7 +327,7 @@ impl World {
         match (self.producers_stopped(), self.overload()) {
             (None, None) => ("", ""),
             (None, Some(Overload { round_trip: Some(_), .. })) => {
-                ("; the group cannot keep up, because each poll waits for a round trip", "")
+                ("; the group cannot keep up, because each commit waits for a round trip", "")
             }
             (None, Some(_)) => ("; producers write more than the group can handle", ""),
             (Some(_), Some(_)) => (STOPPED, "; it would keep growing if producers had not stopped"),

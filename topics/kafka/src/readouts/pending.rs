@@ -21,6 +21,12 @@ pub fn reason(world: &World, check: &str) -> Option<String> {
         "order" if world.settings().keys > 0 && world.are_new_partitions_unused() => {
             Some("Producers have not written to the new partitions, so no key has moved yet.".into())
         }
+        crate::recovery::CHECK => {
+            let is_read =
+                |id: PartId| world.leader(id).and(world.part(id)).is_some_and(|it| it.holder().reader().is_some());
+            let unread = world.read_rows().find(|id| !is_read(*id))?;
+            Some(format!("Nobody reads {} at the moment.", world.part_name(unread)))
+        }
         "least-moves" if world.in_progress() => Some("A rebalance is under way.".into()),
         _ => None,
     }

@@ -41,8 +41,9 @@ fn what_if_answers_for_the_example() {
     assert_eq!(words, answer(read(IMPORTS[0].example)).0, "the same paste must have the same answer");
     assert!(inquiry.runs.plans.iter().map(|plan| plan.name).eq(["range", "cooperative-sticky", "KIP-848, uniform"]));
     // When a consumer dies, its three partitions wait for the session timeout of 45 s, with any protocol.
+    // It counts from the last heartbeat, up to 3 s earlier.
     for seconds in figures(&words, "“billing-a” crashes") {
-        assert!((3.0 * 45.0..3.0 * 45.0 + 30.0).contains(&seconds), "{words}");
+        assert!((3.0 * 42.0..3.0 * 48.0).contains(&seconds), "{words}");
     }
     // New partitions have no consumer until the clients fetch new metadata (300 s), except with KIP-848.
     let double = figures(&words, "Twice the partitions");

@@ -5,7 +5,7 @@ use explainer::{Parts, View};
 
 const REPLICAS: &str =
     "partitions=1&consumers=1&producers=1&rate=2&net=500&lag=1100&detect=2&seed=58781&do=4s:rate(0);4s:fail(1)";
-const COMMITS: &str = "partitions=1&consumers=2&producers=1&rate=8&process=1000&spread=0&batch=5&session=3&heartbeat=1&seed=38557&do=0.9s:rate(0);4.7s:crash(1)";
+const COMMITS: &str = "partitions=1&consumers=2&producers=1&rate=8&process=1000&spread=0&batch=5&session=3&heartbeat=1&seed=38557&do=0.9s:rate(0);5.7s:crash(1)";
 const ORDER: &str = "partitions=2&producers=1&rate=4&process=3000&spread=0&assignor=uniform&metadata=1&seed=76825&do=1.9s:grow(orders,1);2.75s:rate(0)";
 const POISON: &str =
     "partitions=1&consumers=1&producers=1&rate=8&process=1000&spread=0&bad=15&seed=51763&do=1s:rate(0)";

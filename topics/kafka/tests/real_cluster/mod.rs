@@ -1,0 +1,107 @@
+//! Replays the scripts that `recorder/` has run on real brokers and consumers. The README explains the method.
+
+#[path = "../../recorder/inputs.rs"]
+mod inputs;
+mod outcome;
+mod sample;
+
+use super::runs;
+use crate::reports::length;
+use crate::settings::Action;
+use crate::{Data, ENTRY, REGISTRATION, Settings, World};
+use explainer::{Actions, Simulation};
+use inputs::Inputs;
+use laws::comparison::{Comparison, assert_all_agree};
+use laws::{Json, Value, files};
+use outcome::{Outcome, Tolerance};
+use sim::{MS, Micros};
+
+/// How many samples of a script are tried if the link's own run differs from the real one.
+const SAMPLES: u64 = 300;
+
+struct Script {
+    inputs: Inputs,
+    until: Micros,
+}
+
+impl Script {
+    fn read(recorded: &Value) -> Script {
+        let mut inputs = Inputs::of(recorded.text("link")).unwrap();
+        // The model's brokers start at once, so they start when the real ones were ready.
+        let of_brokers = inputs.actions.iter_mut().filter(|it| matches!(it.1, Action::Fail(_) | Action::Repair(_)));
+        for (index, (at, _)) in of_brokers.enumerate() {
+            *at = recorded["broker_actions_ms"].u64(index) * MS;
+        }
+        inputs.actions.sort_by_key(|(at, _)| *at);
+        Script { inputs, until: recorded.u64("until_ms") * MS }
+    }
+
+    fn own_run(&self) -> World {
+        let mut world = World::new(&self.inputs.settings, self.inputs.seed, &Data::default());
+        for (at, action) in self.actions() {
+            world.act(*at, action).unwrap();
+        }
+        world.advance(self.until);
+        world
+    }
+
+    fn actions(&self) -> impl Iterator<Item = &(Micros, Action)> {
+        self.inputs.actions.iter().filter(|(at, _)| *at < self.until)
+    }
+}
+
+/// One run of the model must agree with the real one in every row. If none does, the table shows the link's own run.
+fn compare(recorded: &Value) -> Comparison {
+    let link = recorded.text("link");
+    let script = Script::read(recorded);
+    let real: Outcome = serde_json::from_value(recorded["outcome"].clone()).unwrap();
+    let tolerance = Tolerance::of(&script.inputs);
+    let own = Outcome::of(&script.own_run()).beside(&real, &tolerance, link);
+    if own.agrees() {
+        return own;
+    }
+    let mut samples = (1..=SAMPLES).filter_map(|number| {
+        let title = format!("{own}That run differs, but sample {number}, with other member ids and timing, agrees:");
+        Some(Outcome::of(&sample::run(&script, number)?).beside(&real, &tolerance, &title))
+    });
+    samples.find(Comparison::agrees).unwrap_or(own)
+}
+
+#[test]
+fn recorded_scripts_end_as_on_a_real_cluster() {
+    let scripts = Vec::from_iter(runs::truth("cluster").list("scripts").iter().map(compare));
+    assert_all_agree(&scripts);
+    runs::agrees(
+        "scripts: a running cluster of Apache Kafka 4.3.1 with Java clients, on owners, evictions, errors and leaders, and within tolerances on repeats, skips, losses and pauses; real member ids and timing are random, so up to 300 samples are tried",
+        scripts.len(),
+    );
+}
+
+#[test]
+fn readers_see_the_recorded_pauses_beside_ours() {
+    const STEP: &str = "partitions=4&consumers=2&rate=6&process=120&copies=1&even=on";
+    // Readers see the stored recording, not a new one.
+    let stored: Value = serde_json::from_str(&files::read(&REGISTRATION, "tests/truth/cluster.json")).unwrap();
+    let scripts = Vec::from_iter(stored.list("scripts").iter().filter(|it| it.text("link").contains(STEP)));
+    assert_eq!(scripts.len(), 3 * 5 + 1, "three protocols at five values of the slider, and the step before");
+    let scripts = Vec::from_iter(scripts.into_iter().filter(|it| it.text("link").contains("assignor=")));
+    let line = |recorded: &&Value| {
+        let real = &recorded["outcome"];
+        format!("{} {}\n", Script::read(recorded).own_run().script.0, real.u64("longest_pause_ms"))
+    };
+    files::assert_approved(
+        &REGISTRATION,
+        "measured_pauses.txt",
+        &String::from_iter(scripts.iter().map(line)),
+        "recorded",
+    );
+    if files::is_updating() {
+        return;
+    }
+    for recorded in scripts {
+        let link = format!("{}&beside=on&t=30", recorded.text("link").trim_start_matches("#/"));
+        let real = format!("real Kafka: {}", length(recorded["outcome"].u64("longest_pause_ms") * MS));
+        assert!(runs::texts(&link).concat().contains(&real), "{link}: {real}");
+        assert!(!runs::texts(&format!("{link}&heartbeat=2")).concat().contains("real Kafka"), "{link}");
+    }
+}

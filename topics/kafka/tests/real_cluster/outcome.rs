@@ -1,0 +1,139 @@
+//! What is compared at the end of a script, and how closely.
+
+use super::inputs::Inputs;
+use crate::World;
+use crate::settings::{Action, AssignorChoice, ClientIds};
+use laws::comparison::Comparison;
+use serde::Deserialize;
+use sim::{MS, SECOND, quantile};
+use std::collections::BTreeSet;
+use std::fmt::Debug;
+
+/// Consumers and brokers count from 1, and 0 is nobody.
+#[derive(Deserialize)]
+pub struct Outcome {
+    running: Vec<u16>,
+    owners: Vec<u16>,
+    evictions: u64,
+    poll_timeouts: u64,
+    errors: Vec<String>,
+    processed: u64,
+    repeated: u64,
+    skipped: u64,
+    lost: u64,
+    duplicates: u64,
+    second_group_read: u64,
+    longest_pause_ms: u64,
+    total_pause_ms: u64,
+    median_delay_ms: u64,
+    leaders: Vec<u8>,
+    in_sync: Vec<usize>,
+}
+
+pub struct Tolerance {
+    /// Otherwise random member ids decide who gets which partition, and only the sizes of the shares are compared.
+    are_owners_fixed: bool,
+    pause_ms: u64,
+    records: u64,
+}
+
+impl Tolerance {
+    pub fn of(Inputs { settings, actions, .. }: &Inputs) -> Tolerance {
+        let sorts_members = matches!(settings.assignor, AssignorChoice::Range | AssignorChoice::RoundRobin);
+        let round_trip = 2 * settings.latency();
+        let failover = if actions.iter().any(|it| matches!(it.1, Action::Fail(_))) { 2 * SECOND } else { 0 };
+        Tolerance {
+            are_owners_fixed: sorts_members && (settings.static_membership || settings.client_ids == ClientIds::Own),
+            pause_ms: (500 * MS + 4 * round_trip + settings.full_batch_time().min(SECOND) + failover) / MS,
+            records: settings.max_poll_records.clamp(2, 5) as u64,
+        }
+    }
+}
+
+impl Outcome {
+    pub fn of(world: &World) -> Outcome {
+        let partitions = || world.rows().filter_map(|id| world.part(id));
+        let stats = &world.stats;
+        let pauses = world.pauses(0, world.now);
+        let delays = quantile::sorted_latest(&stats.delays, usize::MAX);
+        let errors = Vec::from_iter(world.exceptions.iter().map(|it| it.name().to_string()));
+        Outcome {
+            running: world.consumers.iter().filter(|it| it.up()).map(|it| it.id + 1).collect(),
+            owners: partitions().map(|it| it.holder().reader().map_or(0, |who| who + 1)).collect(),
+            evictions: world.evictions.into(),
+            poll_timeouts: world.poll_timeouts.into(),
+            errors,
+            processed: stats.processed - stats.again,
+            repeated: stats.again,
+            skipped: stats.skipped,
+            lost: stats.lost,
+            duplicates: stats.copies,
+            second_group_read: world.second_progress().map_or(0, |it| it.read),
+            longest_pause_ms: pauses.longest / MS,
+            total_pause_ms: pauses.total / MS,
+            median_delay_ms: quantile::of_sorted(&delays, 0.5).unwrap_or(0),
+            leaders: partitions().map(|it| it.leader.map_or(0, |id| id + 1)).collect(),
+            in_sync: partitions().map(|it| it.isr.len()).collect(),
+        }
+    }
+
+    /// A transaction's timeout has two names, depending on which of the producer's requests meets it first.
+    fn exceptions(&self) -> BTreeSet<&str> {
+        let names = self.errors.iter().map(|name| match name.as_str() {
+            "InvalidProducerEpochException" | "ProducerFencedException" => "InvalidProducerEpoch or ProducerFenced",
+            name => name,
+        });
+        names.collect()
+    }
+
+    fn shares(&self) -> Vec<usize> {
+        let share = |who: &u16| self.owners.iter().filter(|owner| *owner == who).count();
+        let mut shares = Vec::from_iter(self.running.iter().map(share));
+        shares.sort_unstable();
+        shares
+    }
+
+    pub fn beside(&self, real: &Outcome, tolerance: &Tolerance, title: &str) -> Comparison {
+        let mut table = Comparison::new(title);
+        let mut same =
+            |what, ours: &dyn Debug, real: &dyn Debug| table.exact(what, format!("{ours:?}"), format!("{real:?}"));
+        same("running consumers", &self.running, &real.running);
+        if tolerance.are_owners_fixed {
+            same("owners", &self.owners, &real.owners);
+        } else {
+            same("partitions per consumer", &self.shares(), &real.shares());
+        }
+        same("leaders", &self.leaders, &real.leaders);
+        same("in-sync replicas", &self.in_sync, &real.in_sync);
+        same("exceptions", &self.exceptions(), &real.exceptions());
+        same("evictions", &self.evictions, &real.evictions);
+        for (what, ours, real, allowed) in [
+            ("poll timeouts", self.poll_timeouts, real.poll_timeouts, 0),
+            ("records repeated", self.repeated, real.repeated, tolerance.records),
+            ("records skipped", self.skipped, real.skipped, tolerance.records),
+            ("records lost", self.lost, real.lost, tolerance.records),
+            ("duplicates in the logs", self.duplicates, real.duplicates, tolerance.records),
+        ] {
+            // Whether it happens at all has no tolerance.
+            table.row(what, ours, real, (ours == 0) == (real == 0) && ours.abs_diff(real) <= allowed.max(real / 4));
+        }
+        let throughput = |records: u64| tolerance.records.max(records / 10);
+        let partitions = real.owners.len() as u64;
+        let delay = tolerance.pause_ms + real.median_delay_ms / 4;
+        for (what, ours, real, allowed) in [
+            ("records processed", self.processed, real.processed, throughput(real.processed)),
+            (
+                "read by a second group",
+                self.second_group_read,
+                real.second_group_read,
+                throughput(real.second_group_read),
+            ),
+            ("longest pause, ms", self.longest_pause_ms, real.longest_pause_ms, tolerance.pause_ms),
+            ("all pauses, ms", self.total_pause_ms, real.total_pause_ms, partitions * tolerance.pause_ms),
+            ("median delay, ms", self.median_delay_ms, real.median_delay_ms, delay),
+        ] {
+            table.row(what, ours, format!("{real} (±{allowed})"), ours.abs_diff(real) <= allowed);
+        }
+        table
+    }
+}

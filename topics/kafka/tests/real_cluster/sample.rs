@@ -1,0 +1,105 @@
+//! Runs a script with the same records, but draws anew what a real run leaves to chance: member ids, processing times,
+//! and the small delays that decide races.
+
+use super::Script;
+use crate::cluster::ClusterTask;
+use crate::consumer::{ConsumerStep, ConsumerTask};
+use crate::settings::Action;
+use crate::world::{MAX_CONSUMERS, RandomStreams, Task};
+use crate::{Data, World};
+use explainer::{Actions, Simulation};
+use sim::random::{Stream, stream};
+use sim::{MS, Micros};
+
+/// How much earlier or later an action takes effect. Real timers drift, and a client needs time to connect.
+const ACTION_SHIFT: Micros = 300 * MS;
+/// How late a client's timer or fetch can be. Its heartbeat thread and its poll loop each wake every 100 ms.
+const CLIENT_DELAY: Micros = 200 * MS;
+/// A member that has lost its coordinator needs this many such delays to find it and to connect again.
+const RECONNECT_STEPS: u64 = 8;
+/// How much a busy broker adds to the latency.
+const BROKER_DELAY_MS: u32 = 30;
+/// One poll in this many finds that the client's background thread was quicker.
+const RACE_ODDS: u32 = 8;
+
+struct Sample {
+    world: World,
+    random: Stream,
+    /// For each consumer. Some are punctual while others are late.
+    longest_delays: Vec<Micros>,
+    /// The times to which tasks have been put off. No task is put off twice.
+    delayed_to: Vec<Micros>,
+}
+
+/// `None` if an action is impossible at its shifted time.
+pub fn run(script: &Script, number: u64) -> Option<World> {
+    let mut random = stream(number, "jitter");
+    let mut settings = script.inputs.settings.clone();
+    settings.network_latency.0 += u64::from(random.below(BROKER_DELAY_MS));
+    let mut world = World::new(&settings, script.inputs.seed.wrapping_add(number), &Data::default());
+    let own = RandomStreams::new(script.inputs.seed);
+    world.random.arrivals = own.arrivals;
+    world.random.keys = own.keys;
+    world.create_producers();
+
+    let longest_delays =
+        (0..MAX_CONSUMERS).map(|_| Micros::from(random.below(CLIENT_DELAY as u32) * random.below(2))).collect();
+    let mut sample = Sample { world, random, longest_delays, delayed_to: Vec::new() };
+    for (at, action) in script.actions() {
+        let decides_records = matches!(action, Action::Rate(_) | Action::Hot(_));
+        let at = if decides_records { *at } else { (at + sample.up_to(2 * ACTION_SHIFT)).saturating_sub(ACTION_SHIFT) };
+        sample.advance(at);
+        sample.world.act(sample.world.now, action).ok()?;
+    }
+    sample.advance(script.until);
+    Some(sample.world)
+}
+
+impl Sample {
+    fn up_to(&mut self, most: Micros) -> Micros {
+        self.random.below(most as u32 + 1).into()
+    }
+
+    fn advance(&mut self, to: Micros) {
+        while let Some(next) = self.world.queue.next_at().filter(|next| *next <= to) {
+            if !self.delayed_to.contains(&next) {
+                self.delay_tasks(next);
+            }
+            self.delayed_to.retain(|at| *at > next);
+            self.world.advance(next);
+        }
+        self.world.advance(to.max(self.world.now));
+    }
+
+    fn longest_delay_of(&self, task: &Task) -> Option<Micros> {
+        let task = match task {
+            Task::Consumer(task) => task,
+            // Real followers do not fetch in step.
+            Task::Cluster(ClusterTask::Fetched(..)) => return Some(self.world.settings().follower_delay.micros()),
+            _ => return None,
+        };
+        let longest = self.longest_delays[usize::from(task.who)];
+        match task.step {
+            ConsumerStep::Heartbeat(_) | ConsumerStep::PollToCommit | ConsumerStep::FetchArrived(_) => Some(longest),
+            ConsumerStep::CoordinatorFound(Some(_)) if self.world.consumer(task.who)?.epoch > 0 => {
+                Some(RECONNECT_STEPS * longest)
+            }
+            _ => None,
+        }
+    }
+
+    fn delay_tasks(&mut self, due: Micros) {
+        let tasks = Vec::from_iter(std::iter::from_fn(|| self.world.queue.pop(due)));
+        for (_, task) in tasks {
+            // Whether a poll bypasses the background thread is a race between two threads.
+            if let Task::Consumer(ConsumerTask { who, step: ConsumerStep::RecordDone(_), .. }) = task
+                && self.random.below(RACE_ODDS) == 0
+            {
+                self.world.consumer_mut(who).unwrap().inner.may_bypass_thread = false;
+            }
+            let at = due + self.longest_delay_of(&task).map_or(0, |most| self.up_to(most));
+            self.delayed_to.push(at);
+            self.world.queue.schedule(at, task);
+        }
+    }
+}

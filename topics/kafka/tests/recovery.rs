@@ -1,0 +1,78 @@
+//! Whatever has failed, and whenever: once everything runs again, the group reads every partition to its end.
+
+use crate::picture::tests::world;
+use crate::recovery::CHECK;
+use crate::settings::Action;
+use explainer::{Actions, LinkAction, Simulation, Verdict};
+use sim::random::{Stream, stream};
+use sim::{MS, Micros, SECOND};
+
+fn fault(random: &mut Stream) -> Action {
+    let number = 1 + random.below(3);
+    let seconds = 1 + random.below(15);
+    let faults = [
+        Action::Join,
+        Action::Leave(number),
+        Action::Crash(number),
+        Action::Start(number),
+        Action::Restart(number),
+        Action::Hang(number, seconds),
+        Action::Slow(number, seconds),
+        Action::Unsubscribe(number, "orders".into()),
+        Action::Subscribe(number, "orders".into()),
+        Action::Fail(number),
+        // It is the coordinator.
+        Action::Fail(2),
+        Action::Repair(number),
+    ];
+    faults[random.below(faults.len() as u32) as usize].clone()
+}
+
+#[test]
+fn every_partition_is_read_to_its_end_after_random_faults() {
+    let mut stuck = Vec::new();
+    for seed in 0..1_000 {
+        let mut random = stream(seed, "faults");
+        let mut pick = |values: &[&'static str]| values[random.below(values.len() as u32) as usize];
+        let settings = [
+            ("assignor", pick(&["range", "cooperative-sticky", "uniform"])),
+            ("commit", pick(&["auto", "after", "before", "transaction"])),
+            ("static", pick(&["off", "on"])),
+            ("work", pick(&["inline", "worker"])),
+            ("net", pick(&["1", "250"])),
+            ("revoke", pick(&["0", "1500"])),
+            ("poll", pick(&["8", "300"])),
+            ("session", "10"),
+            ("rate", "3"),
+            ("span", "30"),
+        ];
+        let mut run = world(&settings, &[], 0.0);
+        let mut link = String::from_iter(settings.map(|(key, value)| format!("{key}={value}&"))) + "do=";
+        let faults = Vec::from_iter((0..6).map(|_| fault(&mut random)));
+        for action in faults.into_iter().chain((1..=3).map(Action::Repair)) {
+            let at = run.now + Micros::from(random.below(4_000)) * MS;
+            if run.act(at, &action).is_ok() {
+                link += &format!("{}ms:{};", at / MS, action.to_link());
+            }
+        }
+        run.advance(150 * SECOND);
+        let has_subscriber = run.consumers.iter().any(|it| it.up() && !it.topics.is_empty());
+        let is_read = |id| run.part(id).unwrap().holder().reader().is_some() && run.waiting_in(id) == 0;
+        if (has_subscriber && !run.rows().all(is_read)) || run.watch.broken.verdict(CHECK) != Verdict::Holds {
+            stuck.push(link);
+        }
+    }
+    stuck.sort_by_key(String::len);
+    assert!(stuck.is_empty(), "{}", stuck.join("\n"));
+}
+
+#[test]
+fn the_check_finds_a_consumer_that_waits_for_ever() {
+    let mut run = world(&[("consumers", "1")], &[(1.0, Action::Restart(1))], 5.0);
+    while !run.consumers[0].up() {
+        run.advance(run.now + MS);
+    }
+    run.consumer_mut(0).unwrap().inner.awaits_join = true;
+    run.advance(60 * SECOND);
+    assert!(matches!(run.watch.broken.verdict(CHECK), Verdict::Broken(..)));
+}
