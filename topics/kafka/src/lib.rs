@@ -20,6 +20,7 @@ mod member;
 mod member_order;
 mod messages;
 pub mod model;
+mod modern_member;
 mod names;
 mod outage;
 mod pauses;
