@@ -88,42 +88,59 @@ impl Claim {
     }
 }
 
-/// The first violation of each check, as (check key, time, counterexample).
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Violations(Vec<(&'static str, Micros, String)>);
+/// The first violation of each check, as (check, time, counterexample). `K` is the topic's enum from `checks!`, or the
+/// key of a [`Claim`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Violations<K = &'static str>(Vec<(K, Micros, String)>);
+
+impl<K> Default for Violations<K> {
+    fn default() -> Self {
+        Violations(Vec::new())
+    }
+}
 
 /// As with an event, the wording is left out.
-impl Hash for Violations {
+impl<K: Hash> Hash for Violations<K> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.0.iter().for_each(|(key, at, _)| (key, at).hash(state));
     }
 }
 
-impl Violations {
-    pub fn contains(&self, key: &str) -> bool {
+impl<K: Copy + PartialEq> Violations<K> {
+    pub fn contains(&self, key: K) -> bool {
         self.0.iter().any(|known| known.0 == key)
     }
 
+    /// Writes the counterexample only if this is the check's first violation.
+    pub fn add_with(&mut self, key: K, at: Micros, why: impl FnOnce() -> String) {
+        if !self.contains(key) {
+            self.0.push((key, at, why()));
+        }
+    }
+
+    pub fn verdict(&self, key: K) -> Verdict {
+        match self.0.iter().find(|known| known.0 == key) {
+            Some((_, at, why)) => Verdict::Broken(*at, why.clone()),
+            None => Verdict::Holds,
+        }
+    }
+
+    /// The check with its verdict, for `Readouts::checks`.
+    pub fn check(&self, key: K) -> Check
+    where
+        K: Into<Claim>,
+    {
+        key.into().judged(self.verdict(key))
+    }
+}
+
+impl Violations {
     pub fn holds(&self, claim: Claim) -> bool {
         !self.contains(claim.key)
     }
 
     pub fn add(&mut self, claim: Claim, at: Micros, why: String) {
         self.add_with(claim.key, at, || why);
-    }
-
-    /// Writes the counterexample only if this is the check's first violation.
-    pub fn add_with(&mut self, key: &'static str, at: Micros, why: impl FnOnce() -> String) {
-        if !self.contains(key) {
-            self.0.push((key, at, why()));
-        }
-    }
-
-    pub fn verdict(&self, key: &str) -> Verdict {
-        match self.0.iter().find(|known| known.0 == key) {
-            Some((_, at, why)) => Verdict::Broken(*at, why.clone()),
-            None => Verdict::Holds,
-        }
     }
 
     pub fn checks(&self, claims: &[Claim]) -> Vec<Check> {
