@@ -11,6 +11,7 @@ pub mod faults;
 pub mod figure;
 pub mod form;
 pub mod handout;
+mod impossible;
 mod keys;
 pub mod lesson;
 pub mod link_parsers;
