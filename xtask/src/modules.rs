@@ -13,7 +13,7 @@ use crate::linker::plan::{File, ModuleChunks, base_of};
 use crate::linker::{APP, Program, write};
 use crate::progress::Progress;
 use crate::site::{Files, Profile};
-use crate::{glue, testing, toolchain};
+use crate::{glue, toolchain};
 
 /// The script that loads the modules. `app.js` imports it.
 pub const LINK: &str = "loader.js";
@@ -45,10 +45,7 @@ pub fn library(package: &str, profile: Profile) -> [&str; 7] {
 
 pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<App> {
     toolchain::ensure_wasm_target()?;
-    let mut cargo = Command::new("cargo");
-    // This tool's own tests are compiled with clippy, which leaves out some optimizations.
-    cargo.env_remove(testing::COMPILER);
-    progress.cargo_build(cargo, &library(package, profile))?;
+    progress.cargo_build(Command::new("cargo"), &library(package, profile))?;
     let whole = compiled_file(package, profile);
     let out = &whole.with_file_name("chunks").join(package);
     let whole = fs::read(&whole).with_context(|| format!("could not read {}", whole.display()))?;

@@ -1,5 +1,6 @@
 //! Commands that run while other steps go on.
 
+use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
@@ -9,30 +10,30 @@ use anyhow::{Context, Result, ensure};
 use crate::toolchain;
 
 /// A command with the lowest priority, where the system has `nice`.
-pub fn in_spare_time(program: &str) -> Command {
+pub fn in_spare_time(program: impl AsRef<OsStr>) -> Command {
     if !cfg!(unix) {
         return Command::new(program);
     }
     let mut command = Command::new("nice");
-    command.args(["-n", "19", program]);
+    command.args(["-n", "19"]).arg(program);
     command
 }
 
 /// A running command. Its output goes to a file, and is printed if the command fails.
 pub struct Background {
-    name: &'static str,
+    name: String,
     child: Child,
     log: PathBuf,
 }
 
 impl Background {
-    pub fn start(name: &'static str, command: &mut Command) -> Result<Background> {
+    pub fn start(name: &str, command: &mut Command) -> Result<Background> {
         let log = toolchain::metadata().target_directory.join(format!("{}.log", name.replace(' ', "-")));
         let file = File::create(&log).with_context(|| format!("could not write {log}"))?;
         println!("\n=== in the background: {name} (output in {log})");
         command.stdin(Stdio::null()).stderr(file.try_clone()?).stdout(file);
         let child = command.spawn().with_context(|| format!("could not start {name}"))?;
-        Ok(Background { name, child, log: log.into() })
+        Ok(Background { name: name.into(), child, log: log.into() })
     }
 
     /// Waits for the command.

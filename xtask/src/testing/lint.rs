@@ -6,41 +6,33 @@ use std::fs;
 use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
-use cargo_metadata::Message;
 use cargo_metadata::diagnostic::DiagnosticLevel;
+use cargo_metadata::{Artifact, Message};
 
-use super::{naming_failed_tests, steps};
 use crate::bench::output_of;
 use crate::site::{Profile, Topics};
 use crate::toolchain::{self, TARGET};
 use crate::{commands, modules};
 
 /// The variable that names the compiler of this workspace's own packages.
-pub const COMPILER: &str = "RUSTC_WORKSPACE_WRAPPER";
+const COMPILER: &str = "RUSTC_WORKSPACE_WRAPPER";
 
 /// The warnings of the code that has been compiled so far. They do not stop the compiler, so they hide no failed test.
 #[derive(Default)]
 pub struct Lints(BTreeSet<String>);
 
 impl Lints {
-    /// Runs `cargo build` or `cargo test` with clippy in place of the compiler. Cargo repeats the warnings of code that
-    /// it need not compile again.
-    pub fn cargo(&mut self, cargo: &mut Command) -> Result<()> {
+    /// Runs `cargo build` with clippy in place of the compiler, and adds all that compiles to `compiled`. Cargo repeats
+    /// the warnings of code that it need not compile again.
+    pub fn cargo(&mut self, cargo: &mut Command, compiled: &mut Vec<Artifact>) -> Result<()> {
         // Incremental compilation makes the first build slower.
-        cargo.env(COMPILER, "clippy-driver").env("CARGO_INCREMENTAL", "0").arg("--message-format=json");
-        if cargo.get_args().next().is_some_and(|command| command == "test") {
-            cargo.args(["--", "--format=terse"]);
-        }
-        let mut failed = Vec::new();
-        let outcome = commands::run_reading(cargo, |line| {
-            failed.extend(steps::failed_test(line).map(String::from));
-            self.show(line);
-        });
-        naming_failed_tests(outcome, &failed)
+        cargo.env(COMPILER, "clippy-driver").env("CARGO_INCREMENTAL", "0");
+        cargo.args(["--keep-going", "--message-format=json"]);
+        commands::run_reading(cargo, |line| self.read(line, compiled))
     }
 
     /// Prints a line of Cargo's output for people, and keeps it if it is a warning.
-    fn show(&mut self, line: &str) {
+    fn read(&mut self, line: &str, compiled: &mut Vec<Artifact>) {
         match serde_json::from_str(line) {
             Ok(Message::CompilerMessage(message)) => {
                 let text = message.message.rendered.unwrap_or(message.message.message);
@@ -49,6 +41,7 @@ impl Lints {
                     println!("{text}");
                 }
             }
+            Ok(Message::CompilerArtifact(artifact)) => compiled.push(artifact),
             Ok(_) => {}
             Err(_) if line.is_empty() => {}
             Err(_) => println!("{line}"),
@@ -138,7 +131,8 @@ mod tests {
         for _ in 0..2 {
             let mut lints = Lints::default();
             let mut cargo = Command::new("cargo");
-            lints.cargo(cargo.current_dir(&folder).args(["build", "--quiet", "--target-dir", "target"])).unwrap();
+            cargo.current_dir(&folder).args(["build", "--quiet", "--target-dir", "target"]);
+            lints.cargo(&mut cargo, &mut Vec::new()).unwrap();
             assert!(lints.0.iter().any(|warning| warning.contains("len_zero")), "{:?}", lints.0);
         }
         fs::remove_dir_all(folder).unwrap();

@@ -3,24 +3,27 @@
 mod background;
 mod lint;
 mod plan;
+mod programs;
 mod scope;
 mod steps;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, anyhow, ensure};
+use cargo_metadata::Artifact;
 
 use crate::site::{self, Options, Profile, Topics};
+use crate::sizes::Report;
 use crate::waited::Waited;
 use crate::{commands, modules, toolchain};
-use background::{Background, in_spare_time};
+use background::Background;
 use lint::Lints;
 use plan::{BrowserSuite, Plan, Sweeps};
+use programs::TestProgram;
 use scope::Scope;
 use steps::Steps;
-
-pub use lint::COMPILER;
 
 #[derive(clap::Parser)]
 pub struct Test {
@@ -31,6 +34,9 @@ pub struct Test {
     /// Test only what the changes since this commit can affect, with the slow tests. HEAD means uncommitted changes
     #[clap(long, value_name = "COMMIT")]
     since: Option<String>,
+    /// Run the quick tests and --part release together, which is sooner than one after the other
+    #[clap(long, conflicts_with_all = ["full", "since", "part"])]
+    with_release: bool,
     /// Skip the tests that need a browser
     #[clap(long)]
     no_browser: bool,
@@ -52,13 +58,16 @@ pub struct Test {
 enum Part {
     /// Formatting, and the tests and lints that need no page
     Pure,
+    /// The same with a sample of the long sweeps, as in the quick tests
+    QuickPure,
     /// The release build in dist/, its lints, and all browser tests
     Page,
     /// The release build in dist/, its sizes, and the browser tests of loading and offline use
     Release,
 }
 
-const TOOLS: [&str; 4] = ["xtask", "how-to-start", "packer", "static-server"];
+/// The packages with tests that are not among the workspace's default members.
+const TOOLS: [&str; 3] = ["xtask", "packer", "static-server"];
 
 /// The `cargo` arguments that start the browser tests. Options of the tests follow.
 pub const BROWSER_TESTS: [&str; 7] = ["run", "--quiet", "--profile", "xtask", "--package", "browser-tests", "--"];
@@ -88,25 +97,48 @@ impl Test {
         toolchain::ensure_component("fmt", "rustfmt")?;
         toolchain::ensure_component("clippy", "clippy")?;
         toolchain::ensure_wasm_target()?;
-        // It gets the processor time that the pure tests leave over.
-        let compiling = plan.page.as_ref().map(|suite| start_compiling_the_page(suite.profile())).transpose()?;
+        let compiling = plan.pages.iter().map(|suite| start_compiling_the_page(suite.profile()));
+        let compiling = compiling.collect::<Result<Vec<_>>>()?;
 
-        let mut steps = Steps::default();
-        let mut lints = Lints::default();
+        let mut run = Run::default();
         match plan.pure {
-            Some(sweeps) => test_without_page(&scope, sweeps, &mut steps, &mut lints),
-            None => steps.skip("formatting and pure tests", "they are not in this --part"),
+            Some(_) => drop(run.steps.run("formatting", || commands::cargo(&["fmt", "--all", "--check"]))),
+            None => run.steps.skip("formatting and pure tests", "they are not in this --part"),
         }
-        let programs = steps.run("the native programs", || native_programs(&packages, &mut lints));
-        steps.run("lints of that code", || lints.verdict());
+        run.compile_native_code(&packages, &plan);
+        let programs = run.programs_for_the_page();
+        // The page is built beside the pure tests. Browser tests have time limits, so they wait until all that is done.
+        let built = thread::scope(|threads| {
+            let mut builds = Vec::new();
+            if let Some((native, _)) = &programs {
+                for (suite, compiling) in plan.pages.iter().zip(compiling) {
+                    builds.push((suite, threads.spawn(|| self.build_the_page(compiling, suite.profile(), native))));
+                }
+            }
+            if let Some(sweeps) = plan.pure {
+                run.test_without_page(&scope, sweeps);
+            }
+            run.steps.run("lints of native code", || run.lints.verdict());
+            Vec::from_iter(builds.into_iter().filter_map(|(suite, build)| {
+                let name = format!("the rest of the {} build", suite.profile().name());
+                Some((suite, run.steps.run(&name, || build.join().map_err(|_| anyhow!("it panicked"))?)?))
+            }))
+        });
+        if let Some((_, browser_tests)) = &programs {
+            // All builds have the same source.
+            if let Some((suite, _)) = built.first() {
+                run.steps.run("lints of the page", || lint::page(suite.profile()));
+            }
+            for (suite, sizes) in &built {
+                self.test_the_page(browser_tests, suite, sizes, &mut run);
+            }
+        }
+        if built.len() < plan.pages.len() {
+            run.steps.skip("sizes, lints and browser tests of a page", "they need its build and the native programs");
+        }
+        self.name_what_is_left_out(&plan, &mut run.steps);
 
-        let mut counts = Vec::new();
-        match compiling.zip(plan.page.as_ref()) {
-            Some(_) if programs.is_none() => steps.skip("the page", "it needs the native programs"),
-            Some((compiling, suite)) => counts = self.test_the_page(compiling, suite, &mut steps),
-            None if self.part.is_some() => steps.skip("the page", "--part pure"),
-            None => steps.skip("the page", "the change cannot affect it"),
-        }
+        let Run { steps, counts, .. } = run;
         let outcome = steps.finish();
         let verdict = match &self.since {
             _ if outcome.is_err() => "Failed".into(),
@@ -121,52 +153,58 @@ impl Test {
         outcome
     }
 
-    /// Returns a line with the numbers of tests for each browser.
-    fn test_the_page(&self, compiling: Background, suite: &BrowserSuite, steps: &mut Steps) -> Vec<String> {
-        let profile = suite.profile();
+    fn build_the_page(&self, compiling: Background, profile: Profile, native: &Path) -> Result<Report> {
+        compiling.finish()?;
         let options = Options {
             single_file: profile == Profile::Release,
             addresses: self.addresses.clone(),
-            native: Some(compiled("native")),
+            native: Some(native.into()),
             ..Options::new(profile)
         };
-        let built = steps.run(&format!("the {} build", profile.name()), || {
-            compiling.finish()?;
-            site::build(&options, &site_folder(profile))
-        });
-        let Some((_, sizes)) = built else {
-            steps.skip("sizes, lints and browser tests of the page", "they need the build");
-            return Vec::new();
-        };
-        if profile == Profile::Release {
-            steps.run("sizes of figures", || {
+        site::build(&options, &site_folder(profile)).map(|(_, sizes)| sizes)
+    }
+
+    fn test_the_page(&self, browser_tests: &Path, suite: &BrowserSuite, sizes: &Report, run: &mut Run) {
+        if suite.profile() == Profile::Release {
+            run.steps.run("sizes of figures", || {
                 println!("{}", sizes.table());
                 sizes.ensure_within_limits()
             });
-        } else {
-            steps.skip("the release build, its sizes, loading and offline use", "add --full");
         }
-        steps.run("lints of the page", || lint::page(profile));
-        let mut counts = Vec::new();
         for browser in &self.browsers {
-            let name = format!("browser tests in {browser}");
+            let name = format!("browser tests of the {} build in {browser}", suite.profile().name());
             if self.no_browser {
-                steps.skip(&name, "--no-browser");
+                run.steps.skip(&name, "--no-browser");
             } else {
-                steps.run(&name, || self.browser_tests(browser, suite, &mut counts));
+                run.steps.run(&name, || self.browser_tests(browser_tests, browser, suite, &mut run.counts));
             }
         }
-        if matches!(suite, BrowserSuite::Quick { .. } | BrowserSuite::Release) {
+    }
+
+    fn name_what_is_left_out(&self, plan: &Plan, steps: &mut Steps) {
+        let Some(last) = plan.pages.last() else {
+            let why = if self.part.is_some() { "it is not in this --part" } else { "the change cannot affect it" };
+            return steps.skip("the page", why);
+        };
+        if last.profile() == Profile::Quick {
+            steps.skip("the release build, its sizes, loading and offline use", "add --full");
+        }
+        if matches!(last, BrowserSuite::Quick { .. } | BrowserSuite::Release) {
             steps.skip("the other browser tests", "add --full");
         }
         for other in ["chromium", "firefox", "webkit"].into_iter().filter(|it| !self.browsers.iter().any(|b| b == it)) {
             steps.skip(&format!("browser tests in {other}"), "add it to --browsers");
         }
-        counts
     }
 
-    fn browser_tests(&self, browser: &str, suite: &BrowserSuite, counts: &mut Vec<String>) -> Result<()> {
-        let mut command = Command::new(compiled(scope::BROWSER_TESTS));
+    fn browser_tests(
+        &self,
+        program: &Path,
+        browser: &str,
+        suite: &BrowserSuite,
+        counts: &mut Vec<String>,
+    ) -> Result<()> {
+        let mut command = Command::new(program);
         command.args(["--browser", browser, "--dist"]).arg(site_folder(suite.profile())).args(suite.arguments());
         command.arg(if browser == "chromium" { "--install-missing" } else { "--if-installed" });
         command.args(self.require.then_some("--require"));
@@ -181,32 +219,73 @@ impl Test {
     }
 }
 
-fn test_without_page(scope: &Scope, sweeps: Sweeps, steps: &mut Steps, lints: &mut Lints) {
-    steps.run("formatting", || commands::cargo(&["fmt", "--all", "--check"]));
-    let packages = scope.packages();
-    if *scope != Scope::Everything {
-        steps.run(&format!("pure tests of {}", packages.join(", ")), || pure_tests(&packages, sweeps, lints));
-        return;
+/// What a run has found so far.
+#[derive(Default)]
+struct Run {
+    steps: Steps,
+    lints: Lints,
+    compiled: Vec<Artifact>,
+    /// A line with the numbers of tests for native code, and for each build in each browser.
+    counts: Vec<String>,
+}
+
+impl Run {
+    /// One command compiles the tests and the programs, so that they share their libraries and the cores.
+    fn compile_native_code(&mut self, packages: &[String], plan: &Plan) {
+        let mut cargo = Command::new("cargo");
+        cargo.arg("build").args(NATIVE_BUILD).args(["--package", scope::BROWSER_TESTS]);
+        cargo.args(packages.iter().flat_map(|package| ["--package", package]));
+        cargo.args(["--bin", "native", "--bin", scope::BROWSER_TESTS]).args(plan.pure.map(|_| "--tests"));
+        self.steps.run("compiling native code", || self.lints.cargo(&mut cargo, &mut self.compiled));
     }
-    steps.run("pure tests", || pure_tests(&packages, sweeps, lints));
-    if sweeps == Sweeps::Whole {
-        steps.run("plain cargo clippy, doc and check", plain_cargo_commands);
-    } else {
-        steps.skip("long sweeps, walks and seeds beyond a fixed sample", "add --full");
-        steps.skip("plain cargo clippy, doc and check", "add --full");
+
+    /// The paths of `native` and of the browser tests.
+    fn programs_for_the_page(&mut self) -> Option<(PathBuf, PathBuf)> {
+        let find = |name: &str| {
+            let mut programs = self.compiled.iter().filter(|it| it.target.name == name && !it.profile.test);
+            let path = programs.find_map(|program| program.executable.clone());
+            path.map(PathBuf::from).with_context(|| format!("{name} has not compiled"))
+        };
+        self.steps.run("the native programs", || Ok((find("native")?, find(scope::BROWSER_TESTS)?)))
     }
-    for tool in TOOLS {
-        // One command for each: together, they would need their libraries with other features, and compile them again.
-        let test = ["test", "--quiet", "--profile", "xtask", "--package", tool];
-        steps.run(&format!("tests of {tool}"), || lints.cargo(Command::new("cargo").args(test)));
+
+    fn test_without_page(&mut self, scope: &Scope, sweeps: Sweeps) {
+        if *scope != Scope::Everything {
+            return self.pure_tests(&format!("pure tests of {}", scope.packages().join(", ")), sweeps);
+        }
+        for tool in TOOLS {
+            // One command for each: together, they would need their libraries with other features, and compile them again.
+            let mut cargo = Command::new("cargo");
+            cargo.args(["build", "--quiet", "--tests", "--profile", "xtask", "--package", tool]);
+            self.steps
+                .run(&format!("compiling the tests of {tool}"), || self.lints.cargo(&mut cargo, &mut self.compiled));
+        }
+        self.pure_tests("pure tests", sweeps);
+        if sweeps == Sweeps::Whole {
+            self.steps.run(PLAIN_CARGO, plain_cargo_commands);
+        } else {
+            self.steps.skip("long sweeps, walks and seeds beyond a fixed sample", "add --full");
+            self.steps.skip(PLAIN_CARGO, "add --full");
+        }
+    }
+
+    fn pure_tests(&mut self, name: &str, sweeps: Sweeps) {
+        let programs = Vec::from_iter(self.compiled.iter().filter_map(TestProgram::of));
+        self.steps.run(name, || {
+            ensure!(!programs.is_empty(), "no test has compiled");
+            let tally = programs::run_all(programs, sweeps);
+            self.counts.push(tally.to_string());
+            naming_failed_tests(Ok(()), &tally.failed)
+        });
     }
 }
 
-/// What a newcomer or an editor runs. The pure tests stand for `cargo build` and `cargo test`.
+const PLAIN_CARGO: &str = "cargo doc, and the packages without tests";
+
+/// What a newcomer or an editor runs, as far as no other step stands for it.
 fn plain_cargo_commands() -> Result<()> {
-    commands::cargo(&["clippy", "--quiet", "--workspace", "--all-targets"])?;
     commands::cargo(&["doc", "--quiet", "--no-deps"])?;
-    commands::cargo(&["check", "--quiet", "--no-default-features"])
+    commands::cargo(&["check", "--quiet", "--all-targets", "--package", "headline", "--package", "split-sample"])
 }
 
 /// A quick build must not replace the files that somebody is about to publish.
@@ -218,34 +297,9 @@ fn site_folder(profile: Profile) -> PathBuf {
 }
 
 fn start_compiling_the_page(profile: Profile) -> Result<Background> {
-    let mut cargo = in_spare_time("cargo");
-    cargo.arg("build").args(modules::library(Topics::All.package(), profile));
-    Background::start("compiling the page", &mut cargo)
-}
-
-/// A `cargo` command for these packages and the browser tests, which need the app.
-fn native_cargo(command: &str, packages: &[String]) -> Command {
     let mut cargo = Command::new("cargo");
-    cargo.arg(command).args(NATIVE_BUILD).args(["--package", scope::BROWSER_TESTS]);
-    cargo.args(packages.iter().flat_map(|package| ["--package", package]));
-    cargo
-}
-
-fn pure_tests(packages: &[String], sweeps: Sweeps, lints: &mut Lints) -> Result<()> {
-    let mut cargo = native_cargo("test", packages);
-    cargo.args(["--no-fail-fast", "--tests"]);
-    // `laws::tier` reads it.
-    cargo.env("RUN_SLOW_TESTS", if sweeps == Sweeps::Whole { "1" } else { "0" });
-    lints.cargo(&mut cargo)
-}
-
-fn native_programs(packages: &[String], lints: &mut Lints) -> Result<()> {
-    lints.cargo(native_cargo("build", packages).args(["--quiet", "--bin", "native", "--bin", scope::BROWSER_TESTS]))
-}
-
-/// The path of one of the native programs.
-fn compiled(program: &str) -> PathBuf {
-    toolchain::metadata().target_directory.join("whole").join(program).into()
+    cargo.arg("build").args(modules::library(Topics::All.package(), profile));
+    Background::start(&format!("compiling the {} page", profile.name()), &mut cargo)
 }
 
 /// Replaces the error of a command that ran tests by the names of those that failed.

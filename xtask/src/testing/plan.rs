@@ -10,8 +10,8 @@ use crate::site::Profile;
 pub struct Plan {
     /// `None` if no pure test runs.
     pub pure: Option<Sweeps>,
-    /// `None` if the page is not built.
-    pub page: Option<BrowserSuite>,
+    /// The page is built once for each of these.
+    pub pages: Vec<BrowserSuite>,
 }
 
 /// How much of the long sweeps, walks and seeds the pure tests run.
@@ -39,20 +39,22 @@ impl Plan {
     pub fn new(options: &Test, scope: &Scope) -> Plan {
         // Addresses are given for the files in dist/.
         let is_full = options.full || !options.addresses.url.is_empty() || !options.addresses.repository.is_empty();
-        let whole = |page| Plan { pure: Some(Sweeps::Whole), page };
+        let whole = |pages| Plan { pure: Some(Sweeps::Whole), pages };
+        let sampled = |pages| Plan { pure: Some(Sweeps::Sampled), pages };
+        let quick = BrowserSuite::Quick { topics: BTreeSet::new() };
         match (options.part, scope) {
-            (Some(Part::Pure), _) => whole(None),
-            (Some(Part::Release), _) if !options.full => Plan { pure: None, page: Some(BrowserSuite::Release) },
-            (Some(_), _) => Plan { pure: None, page: Some(BrowserSuite::All) },
-            (None, Scope::Everything) if is_full || options.since.is_some() => whole(Some(BrowserSuite::All)),
-            (None, Scope::Everything) => {
-                Plan { pure: Some(Sweeps::Sampled), page: Some(BrowserSuite::Quick { topics: BTreeSet::new() }) }
-            }
+            (Some(Part::QuickPure), _) if !options.full => sampled(vec![]),
+            (Some(Part::Pure | Part::QuickPure), _) => whole(vec![]),
+            (Some(Part::Release), _) if !options.full => Plan { pure: None, pages: vec![BrowserSuite::Release] },
+            (Some(Part::Page | Part::Release), _) => Plan { pure: None, pages: vec![BrowserSuite::All] },
+            (None, Scope::Everything) if is_full || options.since.is_some() => whole(vec![BrowserSuite::All]),
+            (None, Scope::Everything) if options.with_release => sampled(vec![quick, BrowserSuite::Release]),
+            (None, Scope::Everything) => sampled(vec![quick]),
             (None, Scope::Part { page, .. }) => whole(match page {
-                Page::Unaffected => None,
-                Page::Texts(topics) if !is_full => Some(BrowserSuite::Quick { topics: topics.clone() }),
-                Page::Texts(topics) | Page::Topics(topics) => Some(BrowserSuite::Topics(topics.clone())),
-                Page::Whole => Some(BrowserSuite::All),
+                Page::Unaffected => vec![],
+                Page::Texts(topics) if !is_full => vec![BrowserSuite::Quick { topics: topics.clone() }],
+                Page::Texts(topics) | Page::Topics(topics) => vec![BrowserSuite::Topics(topics.clone())],
+                Page::Whole => vec![BrowserSuite::All],
             }),
         }
     }
@@ -87,7 +89,7 @@ mod tests {
     /// The pure tests, and the options of the browser tests.
     fn planned(command: &str, scope: &Scope) -> (Option<Sweeps>, String) {
         let plan = Plan::new(&Test::parse_from(command.split(' ')), scope);
-        (plan.pure, plan.page.map(|suite| suite.arguments().join(" ")).unwrap_or_default())
+        (plan.pure, Vec::from_iter(plan.pages.iter().flat_map(BrowserSuite::arguments)).join(" "))
     }
 
     #[test]
@@ -100,6 +102,9 @@ mod tests {
             ("test --repository https://example.org", Some(Sweeps::Whole), "--suite all"),
             ("test --since HEAD", Some(Sweeps::Whole), "--suite all"),
             ("test --part pure", Some(Sweeps::Whole), ""),
+            ("test --part quick-pure", Some(Sweeps::Sampled), ""),
+            ("test --with-release", Some(Sweeps::Sampled), "--suite quick --suite release"),
+            ("test --part release --url https://example.org", None, "--suite release"),
             ("test --part page", None, "--suite all"),
             ("test --part release", None, "--suite release"),
         ] {

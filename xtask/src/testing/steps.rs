@@ -44,12 +44,11 @@ impl Steps {
     }
 }
 
-/// What a line of output says has failed: a pure test, the package of the pure tests before it, or a browser test.
+/// What a line of output says has failed: a pure test or a browser test.
 pub fn failed_test(line: &str) -> Option<&str> {
     let in_cargo = || line.strip_prefix("---- ")?.strip_suffix(" stdout ----");
-    let package = || line.strip_prefix("error: test failed, ");
     let in_browser = || Some(line.strip_prefix("test ")?.split_once(" ... FAILED (")?.0);
-    in_cargo().or_else(package).or_else(in_browser)
+    in_cargo().or_else(in_browser)
 }
 
 #[cfg(test)]
@@ -68,6 +67,5 @@ mod tests {
     fn failed_tests_are_found_in_the_output() {
         let output = ["test a::b ... ok (12.5 s)", "test c ... FAILED (1.0 s)", "---- suite::d stdout ----"];
         assert_eq!(output.map(failed_test), [None, Some("c"), Some("suite::d")]);
-        assert_eq!(failed_test("error: test failed, to rerun pass `-p raft`"), Some("to rerun pass `-p raft`"));
     }
 }
