@@ -1,4 +1,5 @@
 # Tests every change, publishes main to GitHub Pages, and attaches the built files to the release of a tag.
+# Pages waits for the checks of .ci/run, and a tag for `cargo xtask test --full`. Several jobs share them.
 # Pages has to be switched on once: Settings → Pages → Source: GitHub Actions.
 name: Site
 
@@ -19,6 +20,8 @@ concurrency:
 env:
   # The project's own version. In CI every lint is an error, and a newer compiler has new lints.
   RUSTUP_TOOLCHAIN: "1.95"
+  # AppArmor stops the runner's `chromium`: https://github.com/actions/runner-images/issues/12096
+  CHROMIUM: /usr/bin/google-chrome
 
 # The runner is pinned, because a newer one has other browsers and another Python.
 jobs:
@@ -51,7 +54,19 @@ jobs:
           cache-dependency-path: topics/*/recorder/requirements.txt
       - run: .ci/lint
 
+  quick:
+    if: github.ref_type != 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/rust
+      - run: cargo xtask test
+
   pure:
+    if: github.ref_type == 'tag'
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -73,12 +88,11 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/rust
       - env:
-          # AppArmor stops the runner's `chromium`: https://github.com/actions/runner-images/issues/12096
-          CHROMIUM: /usr/bin/google-chrome
+          PART: ${{ github.ref_type == 'tag' && 'page' || 'release' }}
           # Only main has an address. A tag's files work on any host.
           SITE_URL: ${{ needs.address.outputs.url }}
         run: >-
-          cargo xtask test --full --part page --url "$SITE_URL"
+          cargo xtask test --part "$PART" --url "$SITE_URL"
           --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - if: needs.address.result == 'success'
         uses: actions/upload-pages-artifact@v5
@@ -97,7 +111,7 @@ jobs:
 
   publish:
     if: github.ref == 'refs/heads/main'
-    needs: [address, scripts, pure, page]
+    needs: [address, scripts, quick, page]
     runs-on: ubuntu-24.04
     permissions:
       pages: write
