@@ -26,6 +26,7 @@ crate::tests::tests![
 
 pub const LESSON: &str = include_str!("../../../samples/lesson-format-1.md");
 const TITLE: &str = ".slide-form input";
+const NOTES: &str = ".slide-form .field:last-of-type textarea";
 const FORM: &str = ".step-form";
 const MARKDOWN: &str = "document.querySelector('.writing-markdown textarea')?.value";
 
@@ -79,7 +80,7 @@ fn a_lecture_is_built_from_several_topics(page: &mut Page) -> Result<()> {
     page.wait_text(".picker-foot", "Added as slide 3")?;
     page.press(".picker-foot", "Done")?;
     page.wait_for("[data-slide='2'] img[src]")?;
-    page.wait_until("document.querySelector('.slide-form textarea')?.value.startsWith('Ask for a fix')")?;
+    page.wait_until(&format!("document.querySelector('{NOTES}')?.value.startsWith('Ask for a fix')"))?;
 
     page.click("[data-slide='2'] button")?;
     page.key("Shift+ArrowLeft")?;
@@ -181,7 +182,7 @@ fn a_draft_survives_a_reload_another_tab_and_a_full_storage(page: &mut Page) -> 
 
     let fill = "for (let size = 1 << 22, key = 0; size; ) try { localStorage.setItem('k' + key++, 'x'.repeat(size)); } catch { size >>= 1; }";
     page.run(fill, &[])?;
-    page.type_into(".slide-form textarea", "More words than there is room for.")?;
+    page.type_into(NOTES, "More words than there is room for.")?;
     page.wait_text(".lecture .warning", "Download it")?;
     page.reload()?;
     wait_markdown(page, "than there is room for.")?;

@@ -11,7 +11,7 @@ use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
 use crate::web::loading::topics;
 use explainer::lesson::draft::DraftStep;
-use leptos::html::Input;
+use leptos::html::Textarea;
 use leptos::prelude::*;
 
 /// A slide's usual question needs its run, which is not computed for a slide that the teacher only passes.
@@ -87,7 +87,7 @@ fn Fields(step: DraftStep) -> impl IntoView {
 #[component]
 fn QuestionField(step: DraftStep) -> impl IntoView {
     let desk = use_desk();
-    let field = NodeRef::<Input>::new();
+    let field = NodeRef::<Textarea>::new();
     let value = step.metadata.slide.clone();
     let on_input = desk.step_setter("slide", |step, text| step.metadata.slide = text);
     Timer::new().start(SETTLED_MS, move || {
@@ -103,5 +103,5 @@ fn QuestionField(step: DraftStep) -> impl IntoView {
             field.set_placeholder(&usual);
         }
     });
-    view! { <TextField label="Question" value on_input node_ref=field /> }
+    view! { <TextArea label="Question" value on_input rows="3" node_ref=field /> }
 }
