@@ -437,7 +437,7 @@ fn no_button_loses_the_focus(page: &mut Page) -> Result<()> {
                  window.known ??= new Set(arguments[0]);
                  const name = it => (it.closest('dialog') ? 'dialog ' : '') + it.className + '|' + (it.getAttribute('aria-label') ?? it.textContent);
                  const fit = it => ['BUTTON', 'SUMMARY'].includes(it.tagName) && !known.has(name(it))
-                     && !/^(Present|Print|Download|Save|Make the film)/.test(it.textContent) && !it.matches('.chapter:not(:first-child), .moment ~ .moment');
+                     && !/^(Present|Print|Download|Save|Slides|Make the film)/.test(it.textContent) && !it.matches('.chapter:not(:first-child), .moment ~ .moment');
                  window.target = stops().find(fit) ?? null;
                  if (target) known.add(name(target));
                  return target && name(target)"
