@@ -1,4 +1,8 @@
-"""Prints what the package `fsrs` makes of random histories of answers. An empty line begins a history."""
+"""Prints what the package `fsrs` makes of random histories of answers. An empty line begins a history.
+
+pip install fsrs==6.3.4
+python3 tests/fsrs/record.py --seed 1 --histories 20 > tests/fsrs/recorded.txt
+"""
 
 import argparse
 import random
