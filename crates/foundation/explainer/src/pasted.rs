@@ -55,7 +55,7 @@ impl Doubt {
     fn reason(&self) -> String {
         match self.cause {
             Cause::Clamped => format!("the simulator cannot take your {} as it is", self.name),
-            Cause::NotTaken => format!("your {} was not taken", self.name),
+            Cause::NotTaken => format!("the simulator could not use your {}", self.name),
         }
     }
 }
@@ -109,7 +109,7 @@ mod tests {
         let text = "acks,session,session:300:clamped:session.timeout.ms,idempotent:on:untaken:retries";
         let pasted = Pasted::read(text);
         assert_eq!(pasted.write(), text);
-        assert_eq!(pasted.doubt_about("idempotent").unwrap(), "your retries was not taken");
+        assert_eq!(pasted.doubt_about("idempotent").unwrap(), "the simulator could not use your retries");
         assert_eq!(pasted.doubt_about("acks"), None);
     }
 

@@ -32,7 +32,7 @@ impl Screen {
         [Screen::ARTICLE, Screen { name: "opening-phone", height: 320.0, ..Screen::ARTICLE_PHONE }];
     /// The picture on a task's card in an article.
     pub const TASK: Screen = Screen { name: "task", width: 560.0, height: 420.0, text: 14.0 };
-    /// A lesson that is presented at 1280 × 720 px.
+    /// A picture with the large text of a projector. It stands for slides, whose size depends on the screen.
     pub const PROJECTOR: Screen = Screen { name: "projector", width: 830.0, height: 540.0, text: 20.0 };
     /// Explore in a window of 1280 × 800 px, with a second picture under the first.
     pub const EXPLORE: Screen = Screen { name: "desk", width: 838.0, height: 384.0, text: 14.0 };
