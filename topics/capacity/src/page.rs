@@ -4,6 +4,7 @@ use crate::import::{self, Data};
 use crate::picture::{self, ViewCache};
 use crate::prices::PriceList;
 use crate::settings::Settings;
+use crate::subjects::SubjectKind;
 use crate::subjects::line;
 use crate::world::{Eval, World, compare_with_published};
 use crate::{export, reading};
@@ -188,7 +189,7 @@ fn short_range_text(mut result: Vec<(String, i16)>, mut low: Shown, mut high: Sh
 
 /// The index of the sheet line that `subject` identifies, or `None` for other subjects.
 pub fn index(subject: Subject) -> Option<usize> {
-    (subject.kind == "line").then_some(subject.id.checked_sub(1)? as usize)
+    SubjectKind::Line.includes(subject).then_some(subject.id.checked_sub(1)? as usize)
 }
 
 pub struct SheetEditor;

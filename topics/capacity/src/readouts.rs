@@ -149,6 +149,27 @@ impl World {
     }
 }
 
+explainer::checks! {
+    pub enum Invariant {
+        Dimensions = (
+            "dimensions",
+            "Units agree, and every line has a value",
+            "A line has no value, or its units do not agree",
+        ),
+        Plausible = ("plausible", "Every quantity is plausible", "A quantity is implausible"),
+        Published = (
+            "published",
+            "The results match the published figures, except for rounding",
+            "A result differs from its published figure",
+        ),
+        Durable = (
+            "durable",
+            "A copy of the data survives the planned loss",
+            "The planned loss can destroy every copy of some data",
+        ),
+    }
+}
+
 impl Readouts for World {
     fn key_results(&self) -> Vec<KeyResult> {
         const PER_MONTH: &str = "/month";
@@ -235,39 +256,20 @@ impl Readouts for World {
         let off = off.collect();
         let mut figures = self.eval.published.iter().zip(&self.eval.hidden);
         let is_compared = figures.any(|(found, hidden)| found.is_some() && !hidden);
+        let mut published = Invariant::Published.judged(verdict(off));
+        if !is_compared {
+            published.claim = "No published figure applies to these results, so nothing is compared";
+        } else if self.eval.changed != 0 {
+            published.claim =
+                "Unchanged results match the published figures; where you changed the numbers, nothing is compared";
+        }
         let mut all = vec![
-            Check {
-                key: "dimensions",
-                claim: "Units agree, and every line has a value",
-                breach: "A line has no value, or its units do not agree",
-                verdict: verdict(faults),
-            },
-            Check {
-                key: "plausible",
-                claim: "Every quantity is plausible",
-                breach: "A quantity is implausible",
-                verdict: verdict(doubts),
-            },
-            Check {
-                key: "published",
-                claim: match self.eval.changed {
-                    _ if !is_compared => "No published figure applies to these results, so nothing is compared",
-                    0 => "The results match the published figures, except for rounding",
-                    _ => {
-                        "Unchanged results match the published figures; where you changed the numbers, nothing is compared"
-                    }
-                },
-                breach: "A result differs from its published figure",
-                verdict: verdict(off),
-            },
+            Invariant::Dimensions.judged(verdict(faults)),
+            Invariant::Plausible.judged(verdict(doubts)),
+            published,
         ];
         let order = self.order().and_then(Result::ok).filter(|order| order.risks_data(&self.eval));
-        all.extend(order.map(|order| Check {
-            key: "durable",
-            claim: "A copy of the data survives the planned loss",
-            breach: "The planned loss can destroy every copy of some data",
-            verdict: verdict(Vec::from_iter(order.danger(&self.eval))),
-        }));
+        all.extend(order.map(|order| Invariant::Durable.judged(verdict(Vec::from_iter(order.danger(&self.eval))))));
         all
     }
 }

@@ -7,8 +7,14 @@ use draw::scene::{Subject, Token};
 use explainer::{NameGroup, Subjects};
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Line = "line",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["line"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
     const NAME_GROUPS: &'static [&'static str] = &[UNITS, RESULTS];
     const SHOP_WORDS: &'static [&'static str] = &EXAMPLE_NOUNS;
 
@@ -90,10 +96,10 @@ impl Subjects for World {
 
 /// The `Subject` that identifies sheet line `i`. Line numbers are 0-based in code and 1-based in URLs.
 pub fn line(i: usize) -> Subject {
-    Subject { kind: "line", id: i as u32 + 1 }
+    SubjectKind::Line.subject(i as u32 + 1)
 }
 
 /// The identifier of sheet line `i` in URLs: `line-1` for index 0.
 pub fn word(i: usize) -> String {
-    format!("line-{}", i + 1)
+    line(i).word()
 }

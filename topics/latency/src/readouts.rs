@@ -8,6 +8,7 @@ use crate::costs::{
 use crate::model::show::{MS, humanised, part, time, two};
 use crate::model::table::{NUMBERS, Number};
 use crate::story;
+use crate::subjects;
 use crate::world::World;
 use explainer::summary::ranked;
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts, Verdict, grouped};
@@ -15,6 +16,18 @@ use explainer::{Check, KeyResult, Ranked, Readout, Readouts, Verdict, grouped};
 /// Latency ratios used in lesson questions: (readout key, slower number's key, faster number's key).
 const RATIOS: [(&str, &str, &str); 3] =
     [("memory-per-l1", "memory", "l1"), ("ssd-per-memory", "ssd", "memory"), ("seek-per-ssd", "seek", "ssd")];
+
+explainer::checks! {
+    pub enum Invariant {
+        Read = ("read", "Every line of the path is understood", "A line of the path is not understood"),
+        Light = ("light", "No step is faster than light in a fibre", "A step is faster than light in a fibre"),
+        Budget = (
+            "budget",
+            "99 of 100 requests finish within the budget",
+            "More than 1 of 100 requests miss the budget",
+        ),
+    }
+}
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -72,7 +85,7 @@ impl Readouts for World {
         let verdict = |broken: Option<String>| broken.map_or(Verdict::Holds, |why| Verdict::Broken(0, why));
         let link = |line: usize| {
             let label = path.lines.get(line).map_or("", |line| line.label.as_str());
-            ["[", &label.replace(['[', ']', '(', ')'], ""), "](step-", &(line + 1).to_string(), ")"].concat()
+            ["[", &label.replace(['[', ']', '(', ')'], ""), "](", &subjects::step(line).word(), ")"].concat()
         };
         let budget = Budget::of(&self.setup);
         let missed = budget.as_ref().and_then(|budget| {
@@ -102,32 +115,19 @@ impl Readouts for World {
             };
             ["line ", &(line + 1).to_string(), ": ", &fault.why, rest].concat()
         });
-        let mut all = vec![Check {
-            key: "read",
-            claim: "Every line of the path is understood",
-            breach: "A line of the path is not understood",
-            verdict: verdict(fault),
-        }];
+        let mut all = vec![Invariant::Read.judged(verdict(fault))];
         // After a parse error the request is incomplete, so show the remaining checks only if they fail.
         if faults == 0 || fast.is_some() {
-            all.push(Check {
-                key: "light",
-                claim: "No step is faster than light in a fibre",
-                breach: "A step is faster than light in a fibre",
-                verdict: verdict(fast.map(|line| [&link(line), " is faster than light"].concat())),
-            });
+            let why = fast.map(|line| [&link(line), " is faster than light"].concat());
+            all.push(Invariant::Light.judged(verdict(why)));
         }
         if let Some(budget) = budget.filter(|_| faults == 0 || missed.is_some()) {
-            let (claim, breach) = match budget.standing {
-                Standing::TooClose => (
-                    "It is certain that 99 of 100 requests finish within the budget",
-                    "It is too close to say whether 99 of 100 requests finish within the budget",
-                ),
-                Standing::Kept | Standing::Missed => {
-                    ("99 of 100 requests finish within the budget", "More than 1 of 100 requests miss the budget")
-                }
-            };
-            all.push(Check { key: "budget", claim, breach, verdict: verdict(missed) });
+            let mut check = Invariant::Budget.judged(verdict(missed));
+            if matches!(budget.standing, Standing::TooClose) {
+                check.claim = "It is certain that 99 of 100 requests finish within the budget";
+                check.breach = "It is too close to say whether 99 of 100 requests finish within the budget";
+            }
+            all.push(check);
         }
         all
     }

@@ -14,8 +14,16 @@ use sim::Micros;
 
 const WATERFALL: &str = "The steps of a request as a waterfall, with time to the right.";
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Number = "number",
+        Step = "step",
+        Check = "check",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["number", "step", "check"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
     const NAME_GROUPS: &'static [&'static str] = &[STEPS];
 
     fn name_groups(&self) -> Vec<NameGroup> {
@@ -32,7 +40,7 @@ impl Subjects for World {
         if let Some(line) = step_of(self, subject) {
             return self.setup.path.lines.get(line).map(|line| line.label.clone());
         }
-        if subject.kind == "check" {
+        if SubjectKind::Check.includes(subject) {
             let checks = self.checks();
             return checks.get(subject.id.checked_sub(1)? as usize).map(|check| check.claim.to_string());
         }
@@ -119,22 +127,22 @@ impl World {
 
 /// The `Subject` (highlightable element) for `NUMBERS[place]`.
 pub fn number(place: usize) -> Subject {
-    Subject { kind: "number", id: place as u32 + 1 }
+    SubjectKind::Number.subject(place as u32 + 1)
 }
 
 /// The `Subject` (highlightable element) for a 0-based line of the request description.
 pub fn step(line: usize) -> Subject {
-    Subject { kind: "step", id: line as u32 + 1 }
+    SubjectKind::Step.subject(line as u32 + 1)
 }
 
 /// The index in `NUMBERS` that `subject` refers to, if it is a latency number.
 pub fn number_of(subject: Subject) -> Option<usize> {
-    let place = (subject.kind == "number").then(|| subject.id.checked_sub(1))?? as usize;
+    let place = subject.id.checked_sub(1).filter(|_| SubjectKind::Number.includes(subject))? as usize;
     (place < NUMBERS.len()).then_some(place)
 }
 
 /// The line index that `subject` refers to, if it is a step of the request.
 pub fn step_of(world: &World, subject: Subject) -> Option<usize> {
-    let line = (subject.kind == "step").then(|| subject.id.checked_sub(1))?? as usize;
+    let line = subject.id.checked_sub(1).filter(|_| SubjectKind::Step.includes(subject))? as usize;
     costs::steps(world).find(|step| *step == line)
 }

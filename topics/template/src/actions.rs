@@ -1,6 +1,6 @@
 //! The user's actions and their buttons.
 
-use crate::readouts::AVAILABLE;
+use crate::readouts::Invariant;
 use crate::settings::Action;
 use crate::subjects::{name, subject};
 use crate::world::{Repair, World};
@@ -33,7 +33,7 @@ impl World {
         self.repairs.push_back(Repair { server, ends: at + self.settings.repair.micros() });
         self.report(at, Tone::Bad, format!("{} crashes", name(server)), Some(subject(server)));
         if self.group.running() == 0 {
-            self.violations.add(AVAILABLE, at, "All servers are down at the same time.".into());
+            self.violations.add_with(Invariant::Available, at, || "All servers are down at the same time.".into());
         }
         Ok(())
     }

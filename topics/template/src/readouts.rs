@@ -1,11 +1,13 @@
 //! The metrics and invariant checks that the page shows beside the picture.
 
 use crate::world::World;
-use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts};
 
-pub const AVAILABLE: Claim =
-    Claim::new("available", "At least one server is always running", "All servers were down at once");
+explainer::checks! {
+    pub enum Invariant {
+        Available = ("available", "At least one server is always running", "All servers were down at once"),
+    }
+}
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[Ranked::higher_is_better("running", "servers up at the end")];
@@ -15,6 +17,6 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.violations.checks(&[AVAILABLE])
+        Invariant::ALL.iter().map(|invariant| self.violations.check(*invariant)).collect()
     }
 }

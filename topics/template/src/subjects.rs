@@ -5,8 +5,14 @@ use draw::scene::Subject;
 use explainer::Subjects;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Server = "server",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["server"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         (0..self.group.size()).map(subject).collect()
@@ -28,7 +34,7 @@ impl Subjects for World {
 
 /// The identifier of a server in the picture, such as `server-1`.
 pub fn subject(server: usize) -> Subject {
-    Subject { kind: "server", id: server as u32 + 1 }
+    SubjectKind::Server.subject(server as u32 + 1)
 }
 
 pub fn name(server: usize) -> String {

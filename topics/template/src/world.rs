@@ -1,6 +1,7 @@
 //! Runs the model in simulated time, and logs its events.
 
 use crate::model::Group;
+use crate::readouts::Invariant;
 use crate::settings::{Action, Settings};
 use crate::subjects::{name, subject};
 use draw::scene::Subject;
@@ -18,7 +19,7 @@ pub struct World {
     /// The crashed servers, in the order in which their repairs end.
     pub repairs: VecDeque<Repair>,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
 }
 
 #[derive(Clone, Copy, Hash)]

@@ -1,6 +1,7 @@
 //! Checks that the picture, the words and the readouts give the same numbers.
 
 use super::{open, value, world};
+use crate::subjects::SubjectKind;
 use draw::legible::first_overlap;
 use draw::scene::{Scene, Shape};
 use explainer::player::*;
@@ -32,7 +33,10 @@ fn random_run(chance: &mut Stream) -> Session<crate::World> {
     let mut session = open(&query);
     for _ in 0..chance.below(3) {
         let offers = Vec::from_iter(
-            session.action_buttons().into_iter().filter(|it| it.subject.is_some_and(|it| it.kind == "step")),
+            session
+                .action_buttons()
+                .into_iter()
+                .filter(|it| it.subject.is_some_and(|it| SubjectKind::Step.includes(it))),
         );
         if let Some(offer) = offers.get(chance.below(offers.len().max(1) as u32) as usize) {
             let _ = session.act(&offer.act);
