@@ -10,7 +10,7 @@ use crate::world::{
 };
 use crate::{model as hashing, subjects};
 use explainer::words::{no_such, within};
-use explainer::{ActionButton, Actions, Assignment, TextAction, Tone, grouped};
+use explainer::{ActionButton, Actions, Assignment, TextAction, Tone, grouped, impossible};
 use sim::{MS, Micros, SECOND};
 use std::rc::Rc;
 
@@ -241,6 +241,7 @@ impl World {
 
     /// Schedules the failure of servers that are now above their capacity, and cancels it for those that no longer are.
     pub(super) fn schedule_overload_failures(&mut self, at: Micros) {
+        // Without a capacity, no server is overloaded.
         let Some(capacity) = self.setup.capacity else { return };
         let mut overloaded = Vec::new();
         let mut relieved = false;
@@ -310,8 +311,9 @@ impl World {
     pub fn fail_servers(&mut self, at: Micros, ids: &[u16], cause: Cause) {
         for id in ids {
             self.record_failure(at, *id);
-            if let Some(server) = self.servers.get_mut(usize::from(*id)) {
-                (server.state, server.fails_at) = (State::Down, None);
+            match self.servers.get_mut(usize::from(*id)) {
+                Some(server) => (server.state, server.fails_at) = (State::Down, None),
+                None => impossible!("a server that fails exists"),
             }
         }
         self.queue.retain(|_, pending| !matches!(pending, Pending::ServerFails(other) if ids.contains(other)));

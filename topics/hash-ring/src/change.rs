@@ -11,6 +11,7 @@ impl World {
     fn uncount_lost_keys(&mut self) {
         let copies = self.setup.settings.replication_factor;
         for rank in self.lost.iter().map(|rank| *rank as usize) {
+            // With too few servers, an owner or a holder is `NONE`.
             let owner = self.owner.get(rank).copied().unwrap_or(NONE);
             if let Some(server) = self.servers.get_mut(usize::from(owner)) {
                 server.keys = server.keys.saturating_sub(1);

@@ -6,13 +6,13 @@ use crate::settings::KeyPlacement;
 use crate::subjects;
 use crate::world::{Cause, Change, NONE, World, plural};
 use explainer::words::{count, percent};
-use explainer::{Tone, grouped};
+use explainer::{Tone, grouped, impossible};
 use sim::Micros;
 
 impl World {
     /// Logs an event describing the latest cluster change. `before` is the previous value of `holders`.
     pub(super) fn narrate(&mut self, at: Micros, cause: Cause, before: &[u16]) {
-        let Some(change) = self.change.clone() else { return };
+        let Some(change) = self.change.clone() else { return impossible!("a change is stored before it is told") };
         let (id, name) = (cause.server(), self.server_name(cause.server()));
         let (head, text, tone) = match cause {
             Cause::Join(_) if change.newcomers() > 1 => {
@@ -178,7 +178,7 @@ impl World {
     }
 
     pub(super) fn narrate_end_of_handover(&mut self, at: Micros) {
-        let Some(change) = &self.change else { return };
+        let Some(change) = &self.change else { return impossible!("only a change starts a handover") };
         if self.copied() == 0 {
             return;
         }

@@ -12,8 +12,15 @@ use explainer::{NameGroup, Subjects, grouped};
 use sim::Micros;
 use sketch::Product;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Server = "server",
+        Key = "key",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["server", "key"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
     const NAME_GROUPS: &'static [&'static str] = &[SERVERS];
     const SHOP_WORDS: &'static [&'static str] = &Product::NAMES;
 
@@ -45,19 +52,18 @@ impl Subjects for World {
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        match subject.kind {
-            "server" => {
+        match SubjectKind::of(subject)? {
+            SubjectKind::Server => {
                 let id = subject.id.checked_sub(1)? as usize;
                 self.servers.get(id).map(|server| server.shown_name().to_string())
             }
-            "key" => ((subject.id as usize) < self.setup.keys.len()).then(|| self.key_name(subject.id)),
-            _ => None,
+            SubjectKind::Key => ((subject.id as usize) < self.setup.keys.len()).then(|| self.key_name(subject.id)),
         }
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        match subject.kind {
-            "server" => {
+        match SubjectKind::of(subject)? {
+            SubjectKind::Server => {
                 let id = u16::try_from(subject.id.checked_sub(1)?).ok()?;
                 let server = self.servers.get(usize::from(id))?;
                 Some(match server.state {
@@ -70,7 +76,7 @@ impl Subjects for World {
                     State::Left => "has left".into(),
                 })
             }
-            "key" => {
+            SubjectKind::Key => {
                 let rank = self.rank_of(subject.id)?;
                 if self.lost.binary_search(&(rank as u32)).is_ok() {
                     return Some("lost".into());
@@ -80,7 +86,6 @@ impl Subjects for World {
                     holders.iter().filter(|id| **id != NONE).map(|id| self.server_name(*id)).collect();
                 Some(if names.is_empty() { "on no server".into() } else { format!("on {}", names.join(", ")) })
             }
-            _ => None,
         }
     }
 
@@ -125,18 +130,18 @@ impl Subjects for World {
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        let id = match subject.kind {
-            "server" => u16::try_from(subject.id.checked_sub(1)?).ok()?,
-            _ => *self.owner.get(self.rank_of(subject.id)?)?,
+        let id = match SubjectKind::of(subject)? {
+            SubjectKind::Server => u16::try_from(subject.id.checked_sub(1)?).ok()?,
+            SubjectKind::Key => *self.owner.get(self.rank_of(subject.id)?)?,
         };
         self.servers.get(usize::from(id)).map(|_| hue(self, id))
     }
 }
 
 pub fn server(id: u16) -> Subject {
-    Subject { kind: "server", id: u32::from(id) + 1 }
+    SubjectKind::Server.subject(u32::from(id) + 1)
 }
 
 pub fn key(id: u32) -> Subject {
-    Subject { kind: "key", id }
+    SubjectKind::Key.subject(id)
 }

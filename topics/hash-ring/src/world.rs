@@ -9,11 +9,12 @@ use crate::keys::KeySet;
 use crate::lookup::Lookup;
 use crate::model::{self, Bounded, Placement, bounded};
 use crate::naming::{Alias, Naming};
+use crate::readouts::Invariant;
 use crate::settings::{Action, KeyPlacement, Settings};
 use crate::start;
 use crate::typical::TypicalPeak;
 use explainer::report::Violations;
-use explainer::{Event, Names, Simulation, Tone};
+use explainer::{Event, Names, Simulation, Tone, impossible};
 use sim::{MS, Micros, Queue, SECOND};
 use std::cell::Cell;
 use std::hash::{Hash, Hasher};
@@ -225,7 +226,7 @@ pub struct World {
     pub(super) queue: Queue<Pending>,
     pub events: Rc<Vec<Event>>,
     /// The failed invariant checks, each with the time and reason of its first failure.
-    pub broken: Violations,
+    pub broken: Violations<Invariant>,
     /// A number that changes whenever the picture changes.
     pub revision: u64,
     /// When the current handover ends.
@@ -496,6 +497,7 @@ impl World {
         for server in &mut self.servers {
             (server.keys, server.load, server.held) = (0, 0, 0);
         }
+        // A key without a server has the owner `NONE`, and counts nowhere.
         for id in &owner {
             if let Some(server) = self.servers.get_mut(usize::from(*id)) {
                 server.keys += 1;
@@ -510,8 +512,9 @@ impl World {
             }
             for (index, load) in found.load.iter().enumerate() {
                 let id = self.live.get(index).copied().unwrap_or(NONE);
-                if let Some(server) = self.servers.get_mut(usize::from(id)) {
-                    server.load = *load;
+                match self.servers.get_mut(usize::from(id)) {
+                    Some(server) => server.load = *load,
+                    None => impossible!("only running servers have a load"),
                 }
             }
             let spilled = found.spilled.iter().map(|(key, index, units)| {

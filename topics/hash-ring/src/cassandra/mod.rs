@@ -9,6 +9,7 @@ use crate::points::is_placed_by_hand;
 use crate::settings::{Allocation, KeyPlacement, Settings};
 use crate::world::{Server, State, World};
 use allocator::{Member, Newcomer, allocate};
+use explainer::impossible;
 use std::rc::Rc;
 
 /// The most common replication factor, for which the stock cassandra.yaml allocates tokens.
@@ -27,7 +28,7 @@ pub fn choose_tokens(servers: &mut [Server], id: usize, settings: &Settings, see
     if settings.placement != KeyPlacement::Cassandra {
         return;
     }
-    let Some(server) = servers.get(id) else { return };
+    let Some(server) = servers.get(id) else { return impossible!("a server is listed before it gets tokens") };
     let mut members = Vec::new();
     if settings.allocation == Allocation::Allocated {
         let others = servers.iter().enumerate().filter(|(other, _)| *other != id).map(|(_, other)| other);

@@ -23,8 +23,9 @@ pub use stage::FEW_KEYS;
 
 use crate::settings::Names;
 use crate::shop::TREES;
+use crate::subjects::SubjectKind;
 use crate::world::{Cause, Change, NONE, OVERLOAD_GRACE, State, World};
-use draw::scene::{Ink, Picks, Scene, Subject, Token};
+use draw::scene::{Ink, Picks, Scene, Token};
 use explainer::overlay::NotePlace;
 use explainer::{Drawing, Part, View};
 use handover::Tally;
@@ -131,7 +132,7 @@ impl Picture<'_> {
     /// All that stands still between two events, and may be many: arcs, dots and cells.
     fn backdrop(&self, revision: u64) -> Backdrop {
         let mut sketch = Sketch::new(self.view);
-        let mut picks = Picks { kind: "key", at: Vec::new() };
+        let mut picks = Picks { kind: SubjectKind::Key.key(), at: Vec::new() };
         match &self.stage.ring {
             Some(ring) => self.draw_ring(&mut sketch, ring),
             None => self.draw_table(&mut sketch),
@@ -202,7 +203,7 @@ impl Picture<'_> {
     fn lit_server(&self) -> Option<u16> {
         match (self.stage.held, self.view.lit(), self.change().map(|change| change.cause)) {
             (Some(held), ..) => Some(held.id),
-            (_, Some(Subject { kind: "server", id }), _) => u16::try_from(id).ok()?.checked_sub(1),
+            (_, Some(lit), _) if SubjectKind::Server.includes(lit) => u16::try_from(lit.id).ok()?.checked_sub(1),
             (_, None, _) if self.fullest.is_some() => self.fullest,
             _ if self.change().is_some_and(|change| change.newcomers() > 1) => None,
             (_, None, Some(Cause::Join(id) | Cause::Weight(id) | Cause::Move(id))) => Some(id),

@@ -11,6 +11,7 @@ use super::{Extra, Picture, shows};
 use crate::amounts::{Unit, rate_text, time_text};
 use crate::cassandra::rack_name;
 use crate::settings::KeyPlacement;
+use crate::subjects::SubjectKind;
 use crate::world::{Cause, Change, Transfer};
 use draw::scene::Token;
 use explainer::words::{count, listed, number, shortened};
@@ -125,7 +126,7 @@ impl Picture<'_> {
     fn note(&self) -> Note {
         let has_few_keys = self.world.setup.keys.len() <= FEW_KEYS && self.world.unit() != Unit::Bytes;
         let is_small = has_few_keys && self.stage.ring.is_some();
-        let points_at_key = self.view.lit().is_some_and(|lit| lit.kind == "key");
+        let points_at_key = self.view.lit().is_some_and(|lit| SubjectKind::Key.includes(lit));
         match (self.stage.held, &self.trace, self.change()) {
             (Some(held), ..) => self.about_drag(held),
             (_, Some(trace), change) if change.is_none() || points_at_key => self.about_key(trace),

@@ -4,6 +4,7 @@ use super::ring::{Ring, clockwise, turn};
 use super::stage::FEW_KEYS;
 use super::{Extra, Picture, shows};
 use crate::lookup::{Found, Lookup};
+use crate::subjects::SubjectKind;
 use crate::world::{NONE, World};
 use draw::motion::{between, ease, lerp};
 use draw::scene::Token;
@@ -40,7 +41,7 @@ impl<'a> Trace<'a> {
             let is_still_true = world.has_few_points() && lookup.replicas.is_empty() && owner == Some(lookup.owner);
             is_latest || is_still_true && at < lookup.ends_at()
         });
-        match view.lit().filter(|lit| lit.kind == "key") {
+        match view.lit().filter(|lit| SubjectKind::Key.includes(*lit)) {
             Some(key) if lookup.is_none_or(|lookup| at >= lookup.ends_at()) => Trace::of_key(world, key.id),
             _ => lookup.map(|lookup| Trace::of_lookup(world, at, lookup)),
         }

@@ -1,28 +1,33 @@
 //! The checks: what must hold after each change.
 
 use crate::world::{Cause, NONE, State, World, plural};
-use explainer::report::Claim;
 use explainer::{Check, grouped};
 use sim::Micros;
 use std::rc::Rc;
 
-const CLAIMS: &[Claim] = &[
-    Claim::new("one-owner", "Every key has an owner", "A key had no owner"),
-    Claim::new(
-        "join-only",
-        "When a server joins, keys move only to this server",
-        "A server joined, and keys moved between the others",
-    ),
-    Claim::new(
-        "leave-only",
-        "When a server leaves, only its own keys move",
-        "A server left, and other servers’ keys moved",
-    ),
-    Claim::new("distinct", "Replicas of a key are on different servers", "Two replicas of a key were on one server"),
-    Claim::new("kept", "No key is lost", "A key was lost"),
-    Claim::new("bounded", "No server is above the bound on load", "A server was above the bound on load"),
-    Claim::new("capacity", "No server is above its capacity", "A server was above its capacity"),
-];
+explainer::checks! {
+    pub enum Invariant {
+        OneOwner = ("one-owner", "Every key has an owner", "A key had no owner"),
+        JoinOnly = (
+            "join-only",
+            "When a server joins, keys move only to this server",
+            "A server joined, and keys moved between the others",
+        ),
+        LeaveOnly = (
+            "leave-only",
+            "When a server leaves, only its own keys move",
+            "A server left, and other servers’ keys moved",
+        ),
+        Distinct = (
+            "distinct",
+            "Replicas of a key are on different servers",
+            "Two replicas of a key were on one server",
+        ),
+        Kept = ("kept", "No key is lost", "A key was lost"),
+        Bounded = ("bounded", "No server is above the bound on load", "A server was above the bound on load"),
+        Capacity = ("capacity", "No server is above its capacity", "A server was above its capacity"),
+    }
+}
 
 impl World {
     fn key_at(&self, rank: usize) -> String {
@@ -31,19 +36,18 @@ impl World {
 
     pub(super) fn verdicts(&self) -> Vec<Check> {
         let settings = &self.setup.settings;
-        let shown = |key: &str| match key {
-            "distinct" => settings.replication_factor > 1,
-            "bounded" => self.bound.is_some(),
-            "capacity" => self.setup.capacity.is_some(),
+        let shown = |check: &&Invariant| match check {
+            Invariant::Distinct => settings.replication_factor > 1,
+            Invariant::Bounded => self.bound.is_some(),
+            Invariant::Capacity => self.setup.capacity.is_some(),
             _ => true,
         };
-        let all = CLAIMS.iter().filter(|claim| shown(claim.key));
-        all.map(|claim| claim.judged(self.broken.verdict(claim.key))).collect()
+        Invariant::ALL.iter().filter(shown).map(|check| self.broken.check(*check)).collect()
     }
 
-    /// Records that the invariant check `key` has failed. Only the first failure's time and reason are kept.
-    fn break_check(&mut self, key: &'static str, at: Micros, why: String) {
-        self.broken.add_with(key, at, || why);
+    /// Records that a check has failed. Only the first failure's time and reason are kept.
+    fn break_check(&mut self, check: Invariant, at: Micros, why: String) {
+        self.broken.add_with(check, at, || why);
     }
 
     /// Re-evaluates all invariant checks. `by` holds the cause of the cluster change and each key's previous owner.
@@ -52,7 +56,7 @@ impl World {
         let orphans = self.owner.iter().filter(|owner| **owner == NONE).count();
         if let Some(rank) = self.owner.iter().position(|owner| *owner == NONE) {
             self.break_check(
-                "one-owner",
+                Invariant::OneOwner,
                 at,
                 match orphans {
                     1 => format!("{} has no owner", self.key_at(rank)),
@@ -75,17 +79,19 @@ impl World {
             let found = match cause {
                 Cause::Join(id) => {
                     let goes_to_newcomer = |_, new| self.change.as_ref().is_some_and(|change| change.is_about(new));
-                    ("join-only", stray(id, "joined", "moved between other servers", &goes_to_newcomer))
+                    stray(id, "joined", "moved between other servers", &goes_to_newcomer)
+                        .map(|why| (Invariant::JoinOnly, why))
                 }
                 Cause::Leave(id) | Cause::Crash(id) | Cause::Overload(id) => {
                     let did = if matches!(cause, Cause::Leave(_)) { "left" } else { "failed" };
-                    // Keys may also move off other servers that failed at the same time without violating `leave-only`.
-                    ("leave-only", stray(id, did, "of other servers moved", &|old, _| old == id || down(old)))
+                    // Keys may also move off other servers that failed at the same time without violating `LeaveOnly`.
+                    stray(id, did, "of other servers moved", &|old, _| old == id || down(old))
+                        .map(|why| (Invariant::LeaveOnly, why))
                 }
-                Cause::Weight(_) | Cause::Move(_) | Cause::HotKey => ("", None),
+                Cause::Weight(_) | Cause::Move(_) | Cause::HotKey => None,
             };
-            if let (key, Some(why)) = found {
-                self.break_check(key, at, why);
+            if let Some((check, why)) = found {
+                self.break_check(check, at, why);
             }
         }
         let copies = setup.settings.replication_factor;
@@ -95,7 +101,11 @@ impl World {
                 .chunks(copies)
                 .position(|holders| holders.iter().enumerate().any(|(i, id)| *id != NONE && holders[..i].contains(id)));
             if let Some(rank) = doubled {
-                self.break_check("distinct", at, format!("one server has two replicas of {}", self.key_at(rank)));
+                self.break_check(
+                    Invariant::Distinct,
+                    at,
+                    format!("one server has two replicas of {}", self.key_at(rank)),
+                );
             }
         }
         if !self.lost.is_empty() {
@@ -106,7 +116,7 @@ impl World {
                 }
                 _ => format!("every replica of {lost} keys is gone"),
             };
-            self.break_check("kept", at, why);
+            self.break_check(Invariant::Kept, at, why);
         }
         let above = |limit: u64| {
             let mut over = self.up().filter(|(_, server)| server.load > limit);
@@ -116,10 +126,18 @@ impl World {
         };
         let (unbound, full) = (self.bound.and_then(above), setup.capacity.and_then(above));
         if let Some((name, load, bound)) = unbound {
-            self.break_check("bounded", at, format!("{name} gets {load} requests/s, but the bound is {bound}"));
+            self.break_check(
+                Invariant::Bounded,
+                at,
+                format!("{name} gets {load} requests/s, but the bound is {bound}"),
+            );
         }
         if let Some((name, load, capacity)) = full {
-            self.break_check("capacity", at, format!("{name} gets {load} requests/s but can take only {capacity}"));
+            self.break_check(
+                Invariant::Capacity,
+                at,
+                format!("{name} gets {load} requests/s but can take only {capacity}"),
+            );
         }
     }
 }

@@ -3,6 +3,8 @@
 mod checks;
 mod ranking;
 
+pub use checks::Invariant;
+
 use crate::amounts::{GB, Unit, rate_text, ratio_text, time_text};
 use crate::lookup::Found;
 use crate::settings::{KeyPlacement, Names};
@@ -78,8 +80,7 @@ impl Readouts for World {
 
     fn pending_reason(&self, check: &Check) -> Option<String> {
         let (_, server) = self.up().find(|(_, server)| server.fails_at.is_some())?;
-        ["kept", "one-owner"]
-            .contains(&check.key)
+        matches!(Invariant::of(check)?, Invariant::Kept | Invariant::OneOwner)
             .then(|| format!("{} is overloaded, and about to fail.", server.shown_name()))
     }
 
