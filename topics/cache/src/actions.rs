@@ -2,7 +2,9 @@
 
 use crate::clients::MAX_OPEN_REQUESTS;
 use crate::latest_action::LatestAction;
+use crate::observer::Count;
 use crate::picture::strategies;
+use crate::protocol::Protocol;
 use crate::settings::{Action, CapacityUnit, KeyPattern, Setting};
 use crate::subjects::{DB, client, key, node};
 use crate::types::*;
@@ -32,7 +34,7 @@ impl Actions for World {
         let first_request = self.requests.len() as RequestId;
         self.act_now(at, action)?;
         let requests = first_request..self.requests.len() as RequestId;
-        self.latest_action = Some(LatestAction { at, action: action.clone(), requests });
+        self.observer.note_action(LatestAction { at, action: action.clone(), requests });
         self.advance(at);
         Ok(())
     }
@@ -63,7 +65,7 @@ impl Actions for World {
             return out;
         }
         // The offered actions use the key of the reader's latest request, else the most popular key.
-        let at = self.own.and_then(|id| self.request(id)).map_or(0, |request| request.key) + 1;
+        let at = self.own_request().and_then(|id| self.request(id)).map_or(0, |request| request.key) + 1;
         let written = if at <= self.setup.keys { at } else { 1 };
         for number in 1..=self.clients.len() as u32 {
             let subject = Some(client(number as ClientId - 1));
@@ -155,6 +157,43 @@ impl World {
         if self.naming.is_plain { format!("{who} writes {what}") } else { format!("{who} raises {what}’s price") }
     }
 
+    /// Adds the actions that are available regardless of which entity the user is following.
+    fn add_general_offers(&self, out: &mut Vec<ActionButton<Action>>, at: u32, written: u32) {
+        let mut add = |label: String, act, key| out.push(ActionButton { label, act, subject: None, key: Some(key) });
+        let second = self.clients.len().min(2) as u32;
+        add(self.read_label(1, at), Action::Read(1, at), 'r');
+        add(self.write_label(second, written), Action::Write(second, written), 'w');
+        add(format!("20 reads of {} at once", self.naming.key(at - 1)), Action::Burst(20, at), 'b');
+        for id in 0..self.nodes.len() as NodeId {
+            if self.nodes.len() < 2 {
+                match self.node(id).is_some_and(|node| node.up) {
+                    true => add(format!("{} crashes", self.naming.cache_head(id)), Action::Crash(1), 'c'),
+                    false => add(format!("{} comes back", self.naming.cache_head(id)), Action::Restart(1), 's'),
+                }
+            }
+        }
+        if self.nodes.iter().any(|node| node.up) {
+            add("Empty the cache".into(), Action::Flush, 'f');
+        }
+        if self.settings().key_pattern == KeyPattern::HotSpot {
+            add("The hot spot shifts".into(), Action::Shift, 'i');
+        }
+    }
+
+    /// The keys that the UI offers per-key actions for: the most popular keys, and the key that the user last
+    /// requested.
+    pub(super) fn followed_keys(&self) -> Vec<KeyId> {
+        let mut keys: Vec<KeyId> = (0..self.setup.keys.min(OFFERED_KEYS)).collect();
+        if let Some(last) = self.own_request().and_then(|id| self.request(id)).map(|request| request.key)
+            && !keys.contains(&last)
+        {
+            keys.push(last);
+        }
+        keys
+    }
+}
+
+impl Protocol {
     fn client_of(&self, number: u32) -> Result<ClientId, String> {
         match number.checked_sub(1).filter(|id| (*id as usize) < self.clients.len()) {
             Some(id) => Ok(id as ClientId),
@@ -286,7 +325,9 @@ impl World {
             ));
         }
         for id in self.holders(which) {
-            self.stats.expired += u64::from(self.drop_entry(at, id, which, EntryState::Expired));
+            if self.drop_entry(at, id, which, EntryState::Expired) {
+                self.observer.count(Count::Expiry);
+            }
         }
         let text = format!("You let the entry expire, {}.", self.after_expiry(which));
         self.log_event(at, format!("{} expires", self.naming.key_head(which)), text, Tone::Plain, Some(key(which)));
@@ -358,40 +399,5 @@ impl World {
         let text = "This applies to all operations that begin from now on.".into();
         self.log_event(at, head, text, tone, Some(DB));
         Ok(())
-    }
-
-    /// Adds the actions that are available regardless of which entity the user is following.
-    fn add_general_offers(&self, out: &mut Vec<ActionButton<Action>>, at: u32, written: u32) {
-        let mut add = |label: String, act, key| out.push(ActionButton { label, act, subject: None, key: Some(key) });
-        let second = self.clients.len().min(2) as u32;
-        add(self.read_label(1, at), Action::Read(1, at), 'r');
-        add(self.write_label(second, written), Action::Write(second, written), 'w');
-        add(format!("20 reads of {} at once", self.naming.key(at - 1)), Action::Burst(20, at), 'b');
-        for id in 0..self.nodes.len() as NodeId {
-            if self.nodes.len() < 2 {
-                match self.node(id).is_some_and(|node| node.up) {
-                    true => add(format!("{} crashes", self.naming.cache_head(id)), Action::Crash(1), 'c'),
-                    false => add(format!("{} comes back", self.naming.cache_head(id)), Action::Restart(1), 's'),
-                }
-            }
-        }
-        if self.nodes.iter().any(|node| node.up) {
-            add("Empty the cache".into(), Action::Flush, 'f');
-        }
-        if self.settings().key_pattern == KeyPattern::HotSpot {
-            add("The hot spot shifts".into(), Action::Shift, 'i');
-        }
-    }
-
-    /// The keys that the UI offers per-key actions for: the most popular keys, and the key that the user last
-    /// requested.
-    pub(super) fn followed_keys(&self) -> Vec<KeyId> {
-        let mut keys: Vec<KeyId> = (0..self.setup.keys.min(OFFERED_KEYS)).collect();
-        if let Some(last) = self.own.and_then(|id| self.request(id)).map(|request| request.key)
-            && !keys.contains(&last)
-        {
-            keys.push(last);
-        }
-        keys
     }
 }

@@ -1,8 +1,10 @@
 //! The clients' part of the read and write strategies.
 
+use crate::observer::Count;
+use crate::protocol::{Due, Protocol};
 use crate::settings::{Loads, MILLION, WriteStrategy};
 use crate::types::*;
-use crate::world::{Due, World};
+use explainer::impossible;
 use sim::Micros;
 use std::rc::Rc;
 
@@ -11,8 +13,8 @@ pub const MAX_OPEN_REQUESTS: u32 = 1_000;
 /// After this many attempts to get a lease, a client loads the key without one.
 pub const MAX_TRIES: u8 = 20;
 
-impl World {
-    /// Creates a message. The caller and `World::send` add the version, request, lease and times, if this kind of
+impl Protocol {
+    /// Creates a message. The caller and `Protocol::send` add the version, request, lease and times, if this kind of
     /// message has them.
     pub(super) fn message_of(kind: MessageKind, from: Place, to: Place, key: KeyId) -> Message {
         Message {
@@ -33,11 +35,11 @@ impl World {
 
     /// Sends a client's message about one of its requests.
     fn ask(&mut self, at: Micros, id: RequestId, kind: MessageKind, to: Place) {
-        let Some(request) = self.request(id) else { return };
+        let Some(request) = self.known_request(id) else { return };
         let (client, key, version, token) = (request.client, request.key, request.version, request.token);
         let took = request.asked.map_or(0, |asked| at.saturating_sub(asked)).min(Micros::from(u32::MAX)) as u32;
         let token = if kind == MessageKind::Set { token } else { 0 };
-        let message = World::message_of(kind, Place::Client(client), to, key);
+        let message = Protocol::message_of(kind, Place::Client(client), to, key);
         self.send(at, Message { version, request: Some(id), token, took, ..message });
     }
 
@@ -49,11 +51,9 @@ impl World {
 
     /// Makes a new request of a client. It begins at once, unless the client is paused.
     pub(super) fn invoke(&mut self, at: Micros, client: ClientId, kind: OpKind, key: KeyId, own: bool) {
-        let row = self.row(key);
         let id = self.requests.len() as RequestId;
-        let Some(it) = self.clients.get_mut(usize::from(client)) else { return };
-        let mine = it.wrote.binary_search_by_key(&key, |wrote| wrote.0).ok();
-        let mine = mine.and_then(|place| it.wrote.get(place)).map(|wrote| wrote.1);
+        let freshness = self.freshness_at_start(client, key);
+        let Some(it) = self.client_mut(client) else { return };
         let full = it.open >= MAX_OPEN_REQUESTS;
         it.open += 1;
         let paused = it.paused.is_some();
@@ -72,17 +72,14 @@ impl World {
             phase: Phase::Held,
             outcome: None,
             version: 0,
-            newest: row.acked,
-            newest_at: row.acked_at,
-            mine,
-            stale: false,
+            freshness,
             tries: 0,
             token: 0,
             void: false,
             asked: None,
         });
         if own {
-            self.own = Some(id);
+            self.observer.note_own_request(id);
         }
         match (full, paused) {
             (true, _) => self.fail(at, id, MessageKind::Overloaded),
@@ -94,7 +91,7 @@ impl World {
 
     /// Begins a request: the client sends its first message.
     pub(super) fn begin(&mut self, at: Micros, id: RequestId) {
-        let Some(request) = self.request(id) else { return };
+        let Some(request) = self.known_request(id) else { return };
         let (kind, key) = (request.kind, request.key);
         let home = self.cache_for(request);
         self.report_begun(at, id);
@@ -153,7 +150,9 @@ impl World {
 
     /// Asks the cache again, after waiting for another client's lease.
     pub(super) fn retry(&mut self, at: Micros, id: RequestId) {
-        let Some(home) = self.request(id).and_then(|request| self.cache_for(request)) else { return };
+        let Some(home) = self.known_request(id).and_then(|request| self.cache_for(request)) else {
+            return impossible!("only a cache makes a read wait");
+        };
         self.set_phase(id, Phase::Cache);
         self.ask(at, id, MessageKind::Get, Place::Node(home));
     }
@@ -161,8 +160,10 @@ impl World {
     /// Handles a message that has arrived at a client.
     pub(super) fn client_gets(&mut self, at: Micros, client: ClientId, message: &Rc<Message>) {
         use MessageKind as Kind;
-        let Some(id) = message.request else { return };
-        let Some(request) = self.request(id).filter(|request| request.open()).cloned() else { return };
+        let Some(id) = message.request else { return impossible!("a client gets only answers to requests") };
+        let Some(request) = self.known_request(id).filter(|request| request.open()).cloned() else {
+            return impossible!("a request gets no answer after its end");
+        };
         match (message.kind, request.kind) {
             (Kind::Value, _) => self.finish(at, id, message.version),
             (Kind::Miss, _) => {
@@ -191,16 +192,16 @@ impl World {
             (Kind::Deleted, _) if request.phase == Phase::Cache => self.write_directly(at, id),
             (Kind::Stored | Kind::Deleted, _) => self.finish(at, id, request.version),
             (Kind::Accepted, _) => self.finish(at, id, message.version),
-            _ => {}
+            _ => impossible!("a client gets no other messages"),
         }
     }
 
     /// Cache-aside: after a miss, the client loads the key. With single flight, it joins its own pending load of that
     /// key, if any.
     fn load(&mut self, at: Micros, client: ClientId, id: RequestId) {
-        let Some(key) = self.request(id).map(|request| request.key) else { return };
+        let Some(key) = self.known_request(id).map(|request| request.key) else { return };
         if self.settings().loads == Loads::SingleFlight
-            && let Some(it) = self.clients.get_mut(usize::from(client))
+            && let Some(it) = self.client_mut(client)
         {
             match it.flights.iter_mut().find(|flight| flight.key == key) {
                 Some(flight) => {
@@ -215,7 +216,7 @@ impl World {
             }
         }
         self.report_missed(at, id);
-        let void = self.request(id).is_some_and(|request| request.void);
+        let void = self.known_request(id).is_some_and(|request| request.void);
         self.query(at, id);
         if !void {
             self.count_load(at, key, Some(id));
@@ -244,10 +245,10 @@ impl World {
         let (id, key) = (request.id, request.key);
         let direct = request.outcome == Some(Outcome::Direct);
         if !direct && !request.void {
-            self.uncount_load(key);
+            self.uncount_loads(key, 1);
         }
         let mut all = vec![id];
-        if let Some(it) = self.clients.get_mut(usize::from(request.client))
+        if let Some(it) = self.client_mut(request.client)
             && let Some(place) = it.flights.iter().position(|flight| flight.leader == id)
         {
             all.extend(it.flights.remove(place).waiting);
@@ -270,7 +271,7 @@ impl World {
 
     /// Sends the cache the value that a read has loaded.
     pub(super) fn store_loaded(&mut self, at: Micros, id: RequestId) {
-        if let Some(home) = self.request(id).and_then(|request| self.cache_for(request)) {
+        if let Some(home) = self.known_request(id).and_then(|request| self.cache_for(request)) {
             self.ask(at, id, MessageKind::Set, Place::Node(home));
         }
     }
@@ -283,7 +284,7 @@ impl World {
         let is_chosen = std::mem::take(&mut self.loses_next_delete);
         let is_lost = self.random.deletes.below(MILLION) < self.settings().lost_deletes || is_chosen;
         if is_lost {
-            self.stats.lost_deletes += 1;
+            self.observer.count(Count::LostDelete);
             self.report_lost_delete(at, key, writer);
         }
         is_lost
@@ -300,7 +301,9 @@ impl World {
             WriteStrategy::Set => MessageKind::Set,
             _ => return self.finish(at, id, version),
         };
-        let Some(home) = self.cache_of(client, key) else { return };
+        let Some(home) = self.cache_of(client, key) else {
+            return impossible!("a write that updates an entry has a cache");
+        };
         self.set_phase(id, Phase::UpdatingEntry);
         self.report_entry_update(at, id, kind);
         self.ask(at, id, kind, Place::Node(home));
@@ -308,141 +311,47 @@ impl World {
 
     /// Ends a request successfully.
     pub(super) fn finish(&mut self, at: Micros, id: RequestId, version: Version) {
-        let Some(request) = self.request_mut(id).filter(|request| request.open()) else { return };
+        let Some(request) = self.request_mut(id).filter(|request| request.open()) else {
+            return impossible!("a request ends once");
+        };
         request.ended = Some(at);
         request.phase = Phase::Done;
         request.version = version;
         if request.kind == OpKind::Write {
             request.outcome = Some(Outcome::Written);
         }
-        request.stale = request.kind == OpKind::Read && version < request.newest;
+        request.judge_freshness();
         let request = request.clone();
-        if let Some(it) = self.clients.get_mut(usize::from(request.client)) {
+        if let Some(it) = self.client_mut(request.client) {
+            debug_assert!(it.open > 0, "each open request is counted");
             it.open = it.open.saturating_sub(1);
         }
-        self.count_request(at, &request);
-        match request.kind {
-            OpKind::Read => self.check_read(at, &request),
-            OpKind::Write => self.acknowledge(at, &request),
-        }
-        self.report_finished(at, &request);
+        self.observe_finished(at, &request);
         if request.kind == OpKind::Write && self.settings().broadcasts() {
             self.invalidate_copies(at, Place::Client(request.client), request.key);
         }
     }
 
-    /// Records that a write was acknowledged to its client.
-    fn acknowledge(&mut self, at: Micros, request: &Request) {
-        let (key, version) = (request.key, request.version);
-        // The write counts as acknowledged even if it has been lost in the meantime.
-        if let Some(row) = self.row_mut(key).filter(|row| version > row.acked) {
-            (row.acked, row.acked_at) = (version, at);
-        }
-        let Some(it) = self.clients.get_mut(usize::from(request.client)) else { return };
-        match it.wrote.binary_search_by_key(&key, |wrote| wrote.0) {
-            Ok(place) => {
-                if let Some(wrote) = it.wrote.get_mut(place) {
-                    wrote.1 = wrote.1.max(version);
-                }
-            }
-            Err(place) => it.wrote.insert(place, (key, version)),
-        }
-    }
-
     /// Ends a request with an error.
     pub(super) fn fail(&mut self, at: Micros, id: RequestId, why: MessageKind) {
-        let Some(request) = self.request_mut(id).filter(|request| request.open()) else { return };
+        let Some(request) = self.request_mut(id).filter(|request| request.open()) else {
+            return impossible!("a request ends once");
+        };
         request.ended = Some(at);
         request.phase = Phase::Done;
         let before = request.outcome.replace(Outcome::Failed);
         let request = request.clone();
-        // A read that misses and then fails in the database still counts as a miss. Else the hit ratio would rise with
-        // every failure.
-        if request.kind == OpKind::Read && matches!(before, Some(Outcome::Miss | Outcome::Shared | Outcome::Early)) {
-            self.stats.failed_misses += 1;
-            self.stats.scan_reads += u64::from(request.scan);
-            self.work.sample.failed += 1;
-        }
-        if let Some(it) = self.clients.get_mut(usize::from(request.client)) {
+        if let Some(it) = self.client_mut(request.client) {
+            debug_assert!(it.open > 0, "each open request is counted");
             it.open = it.open.saturating_sub(1);
         }
-        self.count_request(at, &request);
+        self.count_failure(at, &request, before);
         self.report_failed(at, &request, why);
-    }
-
-    /// Adds a finished request to the statistics.
-    fn count_request(&mut self, at: Micros, request: &Request) {
-        let took = at.saturating_sub(request.began);
-        let (s, sample) = (&mut self.stats, &mut self.work.sample);
-        let failed = request.outcome == Some(Outcome::Failed);
-        match request.kind {
-            OpKind::Write => {
-                s.writes += 1;
-                s.failed_writes += u64::from(failed);
-                s.write_time += if failed { 0 } else { took };
-            }
-            OpKind::Read => {
-                s.reads += 1;
-                let count = match request.outcome {
-                    Some(Outcome::Hit) => &mut s.hits,
-                    Some(Outcome::Shared) => &mut s.shared,
-                    Some(Outcome::Early) => &mut s.early,
-                    Some(Outcome::Filtered) => &mut s.filtered,
-                    Some(Outcome::Direct) => &mut s.direct,
-                    Some(Outcome::Failed) => &mut s.failed_reads,
-                    _ => &mut s.misses,
-                };
-                *count += 1;
-                let asked =
-                    matches!(request.outcome, Some(Outcome::Hit | Outcome::Miss | Outcome::Shared | Outcome::Early));
-                if request.scan && asked {
-                    s.scan_reads += 1;
-                    s.scan_hits += u64::from(request.outcome == Some(Outcome::Hit));
-                }
-                match request.outcome {
-                    Some(Outcome::Hit) => s.hit_time += took,
-                    Some(Outcome::Miss) => s.miss_time += took,
-                    _ => {}
-                }
-                if !failed {
-                    sample.reads += 1;
-                    s.read_time += took;
-                    let short = took.min(Micros::from(u32::MAX)) as u32;
-                    s.read_latency.push(short);
-                    match request.outcome {
-                        Some(Outcome::Hit) => s.hit_latency.push(short),
-                        _ => s.miss_latency.push(short),
-                    };
-                    sample.hits += u32::from(request.outcome == Some(Outcome::Hit));
-                    sample.time += took;
-                    sample.stale += u32::from(request.stale);
-                    self.work.times.push(took);
-                }
-            }
-        }
-    }
-
-    /// Records that a load of a key has begun.
-    pub(super) fn count_load(&mut self, at: Micros, key: KeyId, request: Option<RequestId>) {
-        let Some(row) = self.row_mut(key) else { return };
-        row.loads = row.loads.saturating_add(1);
-        let loads = row.loads;
-        self.stats.loads = self.stats.loads.max(u32::from(loads));
-        if loads > 1 {
-            self.check_loads(at, key, loads, request);
-        }
-    }
-
-    /// Records that a load of a key has ended.
-    pub(super) fn uncount_load(&mut self, key: KeyId) {
-        if let Some(row) = self.row_mut(key) {
-            row.loads = row.loads.saturating_sub(1);
-        }
     }
 
     /// Pauses a client. If it is paused already, the pause gets longer.
     pub(super) fn pause(&mut self, at: Micros, client: ClientId, lasts: Micros) {
-        let Some(it) = self.clients.get_mut(usize::from(client)) else { return };
+        let Some(it) = self.client_mut(client) else { return };
         let (since, until) = it.paused.unwrap_or((at, at));
         let until = until.max(at) + lasts;
         it.paused = Some((since, until));
@@ -451,7 +360,7 @@ impl World {
 
     /// Resumes a client, unless its pause has been extended, and processes its queued messages and requests.
     pub(super) fn wake(&mut self, at: Micros, client: ClientId) {
-        let Some(it) = self.clients.get_mut(usize::from(client)) else { return };
+        let Some(it) = self.client_mut(client) else { return };
         if it.paused.is_none_or(|(_, until)| until > at) {
             return;
         }

@@ -1,36 +1,24 @@
 //! The simulated database: its slots (one per concurrent operation), its wait queue, and its committed values.
 
+use crate::observer::Count;
+use crate::protocol::{Due, Protocol};
 use crate::settings::WriteStrategy;
 use crate::types::*;
-use crate::world::{Due, World};
+use explainer::impossible;
 use sim::Micros;
 use std::rc::Rc;
 
-impl Database {
-    /// Adds the time since the last call to the total of the slots' busy time.
-    pub(super) fn update_busy_time(&mut self, at: Micros) {
-        self.busy += at.saturating_sub(self.counted) * self.serving.len() as u64;
-        self.counted = self.counted.max(at);
-    }
-
-    /// The share of time for which a slot was busy, on average over all slots, from 0 to 1.
-    pub fn utilisation(&self, at: Micros) -> Option<f64> {
-        let busy = self.busy + at.saturating_sub(self.counted) * self.serving.len() as u64;
-        (at > 0).then(|| busy as f64 / (at as f64 * self.slots.max(1) as f64))
-    }
-}
-
-impl World {
+impl Protocol {
     /// Sends the database's answer to a message.
     fn db_answers(&mut self, at: Micros, to: &Message, kind: MessageKind, version: Version) {
-        let message = World::message_of(kind, Place::Db, to.from, to.key);
+        let message = Protocol::message_of(kind, Place::Db, to.from, to.key);
         let (request, token, batch) = (to.request, to.token, to.batch.clone());
         self.send(at, Message { version, request, token, batch, ..message });
     }
 
     /// Refuses an operation, because the database is down or overloaded.
     fn turn_away(&mut self, at: Micros, message: &Message, kind: MessageKind) {
-        self.stats.turned_away += 1;
+        self.observer.count(Count::Refusal);
         if let Some(batch) = &message.batch {
             self.lose_batch(at, message.from, batch);
         }
@@ -52,8 +40,7 @@ impl World {
         } else if db.waiting.len() < most {
             db.next = db.next.wrapping_add(1);
             db.waiting.push_back(job);
-            let queue = db.waiting.len() as u32;
-            self.stats.queue = self.stats.queue.max(queue);
+            self.observe_queue();
         } else {
             self.turn_away(at, message, MessageKind::Overloaded);
         }
@@ -63,8 +50,8 @@ impl World {
     fn serve(&mut self, at: Micros, mut job: Job) {
         let longest = self.settings().operation_time.micros() * 10;
         let takes = self.settings().database_time().sample(&mut self.random.database).min(longest);
+        self.count_busy_time(at);
         let db = self.db_mut();
-        db.update_busy_time(at);
         (job.begun, job.ends) = (at, at + takes * Micros::from(db.slow));
         let (ends, id) = (job.ends, job.id);
         db.serving.push(job);
@@ -73,22 +60,15 @@ impl World {
 
     /// Ends an operation, and gives its slot to the next one in the queue.
     pub(super) fn served(&mut self, at: Micros, id: u32) {
-        let db = self.db_mut();
         // If the database has gone down since the operation began, there is no operation to end.
-        let Some(place) = db.serving.iter().position(|job| job.id == id) else { return };
-        db.update_busy_time(at);
-        let job = db.serving.remove(place);
-        let s = &mut self.stats;
-        s.queries += 1;
-        s.served += at.saturating_sub(job.begun);
-        self.work.sample.queries += 1;
+        let Some(place) = self.db.serving.iter().position(|job| job.id == id) else { return };
+        self.count_busy_time(at);
+        let job = self.db_mut().serving.remove(place);
+        self.observer.count_served(at.saturating_sub(job.begun));
         self.complete(at, &job.message);
-        loop {
-            let db = self.db_mut();
-            if db.serving.len() >= db.slots {
-                return;
-            }
-            let Some(next) = db.waiting.pop_front() else { return };
+        while self.db.serving.len() < self.db.slots
+            && let Some(next) = self.db_mut().waiting.pop_front()
+        {
             if at.saturating_sub(next.arrived) > self.settings().queue_timeout.micros() {
                 self.turn_away(at, &next.message, MessageKind::Overloaded);
             } else {
@@ -102,12 +82,12 @@ impl World {
         let key = message.key;
         match message.kind {
             MessageKind::Query => {
-                self.stats.db_reads += 1;
+                self.observer.count(Count::DatabaseRead);
                 let version = self.read_row(at, key);
                 self.db_answers(at, message, MessageKind::Row, version);
             }
             MessageKind::Write => {
-                let Some(version) = self.issue_version(at, key) else { return };
+                let Some(version) = self.issue_version(at, key) else { return impossible!("a written key has a row") };
                 self.commit(at, key, version);
                 self.report_committed(at, message, version);
                 self.db_answers(at, message, MessageKind::Committed, version);
@@ -116,14 +96,15 @@ impl World {
                     self.queue.schedule(at + lag, Due::Log(key));
                 }
             }
-            _ => {
-                self.stats.flushes += 1;
+            MessageKind::Flush => {
+                self.observer.count(Count::Flush);
                 for (key, version) in message.batch.iter().flat_map(|batch| batch.iter().copied()) {
                     self.flush_one(at, key, version, message.from);
                 }
                 self.db_answers(at, message, MessageKind::Flushed, 0);
                 self.report_flushed(at, message);
             }
+            _ => impossible!("the database gets no other messages"),
         }
     }
 
@@ -143,9 +124,7 @@ impl World {
         let place = self.commits.push(Commit { at, key, version, before }) as u32 + 1;
         let Some(row) = self.row_mut(key) else { return };
         (row.version, row.since, row.commits) = (version, at, place);
-        if version > row.newest {
-            (row.newest, row.newest_at) = (version, at);
-        }
+        self.note_newest(key, version);
         self.turn_stale(at, key);
     }
 
@@ -157,8 +136,7 @@ impl World {
             writes += if this { orphan.writes } else { 0 };
             !this
         });
-        self.stats.flushed += 1;
-        self.stats.flushed_writes += u64::from(writes);
+        self.observer.count_flushed(writes);
         if version > self.row(key).version {
             self.commit(at, key, version);
         }
@@ -166,8 +144,8 @@ impl World {
 
     pub(super) fn db_down(&mut self, at: Micros) {
         self.report_down(at);
+        self.count_busy_time(at);
         let db = self.db_mut();
-        db.update_busy_time(at);
         (db.up, db.since) = (false, at);
         let serving = std::mem::take(&mut db.serving);
         let waiting = std::mem::take(&mut db.waiting);

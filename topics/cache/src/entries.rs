@@ -1,9 +1,11 @@
 //! The entries of a cache node: looking them up, storing and removing them.
 
 use crate::model::EvictionReason;
+use crate::observer::Count;
+use crate::protocol::{Due, Protocol};
 use crate::settings::{Loads, ReadStrategy};
 use crate::types::*;
-use crate::world::{Due, KEPT_VICTIMS, World};
+use explainer::impossible;
 use sim::Micros;
 
 /// The result of looking up a key.
@@ -15,7 +17,7 @@ pub(super) enum LookupResult {
     Nothing,
 }
 
-impl World {
+impl Protocol {
     /// Looks up a key for a read. The eviction policy counts the request whether or not it is a hit.
     pub(super) fn look_up(&mut self, at: Micros, id: NodeId, key: KeyId) -> LookupResult {
         let loading = self.settings().loads != Loads::Each && self.is_loading(at, id, key);
@@ -26,17 +28,16 @@ impl World {
             // If a key has no entry, the flush buffer may still have its value.
             return match node.dirty(key).map(|dirty| dirty.version) {
                 Some(version) => {
-                    node.hits += 1;
+                    node.tally.count_hit();
                     LookupResult::Hit(version)
                 }
                 None => {
-                    node.misses += 1;
+                    node.tally.count_miss();
                     LookupResult::Nothing
                 }
             };
         };
-        entry.used = at;
-        entry.hits = entry.hits.saturating_add(1);
+        entry.usage.count_hit(at);
         let (version, expires, took) = (entry.version, entry.expires, f64::from(entry.took));
         if let Some(expires) = expires.filter(|_| beta > 0.0 && !loading) {
             // XFetch: the value is loaded again early if now − δ · β · ln(u) ≥ expiry. δ is how long its last load
@@ -47,7 +48,7 @@ impl World {
             }
         }
         if let Some(node) = self.node_mut(id) {
-            node.hits += 1;
+            node.tally.count_hit();
         }
         LookupResult::Hit(version)
     }
@@ -98,7 +99,7 @@ impl World {
         }
         for (victim, why) in out {
             if victim == key {
-                self.stats.bypassed += 1;
+                self.observer.count(Count::Bypass);
                 self.report_bypassed(at, id, key, why);
             } else {
                 self.evict(at, id, victim, why);
@@ -109,8 +110,8 @@ impl World {
         }
         let expires = self.settings().time_to_live().map(|ttl| at + self.random_time_to_live(ttl));
         let took = took.min(Micros::from(u32::MAX)) as u32;
-        let stale = (version < self.row(key).newest).then_some(at);
-        let entry = Entry { version, since: at, origin, expires, took, size, stale, used: at, hits: 0 };
+        let usage = self.usage_of_new_entry(at, key, version);
+        let entry = Entry { version, since: at, origin, expires, took, size, usage };
         self.put_entry(at, id, key, entry);
         true
     }
@@ -128,66 +129,30 @@ impl World {
     /// Stores an entry in place of an older one, if there is one. The eviction policy has already made room for it.
     pub(super) fn put_entry(&mut self, at: Micros, id: NodeId, key: KeyId, entry: Entry) {
         let Some(node) = self.node_mut(id) else { return };
-        let Some(slot) = node.entries.get_mut(key as usize) else { return };
+        let Some(slot) = node.entries.get_mut(key as usize) else {
+            return impossible!("a node has a slot for each key");
+        };
         let before = slot.replace(entry);
-        let stale = before.and_then(|before| before.stale).map_or(0, |since| at.saturating_sub(since));
         node.used += u64::from(entry.size);
         match before {
             Some(before) => node.used = node.used.saturating_sub(u64::from(before.size)),
             None => node.held += 1,
         }
-        self.stats.disagreed = self.stats.disagreed.max(stale);
+        if let Some(before) = &before {
+            self.observer.note_entry_gone(at, before);
+        }
         if let Some(expires) = entry.expires {
             self.queue.schedule(expires, Due::Expire(id, key, entry.since));
         }
-        self.record_entry_change(at, id, key, EntryState::Stored(entry.version, entry.origin));
-        if let Some(since) = entry.stale {
-            self.record_entry_change(at, id, key, EntryState::Stale(entry.version));
-            self.plan_bound(id, key, since);
-        }
-        self.check_capacity(at, id);
-    }
-
-    /// Schedules a check that the stale entry is gone by the time the staleness bound has elapsed.
-    pub(super) fn plan_bound(&mut self, id: NodeId, key: KeyId, since: Micros) {
-        self.queue.schedule(since + self.settings().staleness_bound.micros() + 1, Due::Bound(id, key, since));
-    }
-
-    /// Marks the entries of a key as stale, because a newer version has been written.
-    pub(super) fn turn_stale(&mut self, at: Micros, key: KeyId) {
-        self.holders(key).for_each(|id| self.turn_copy_stale(at, id, key));
-    }
-
-    fn turn_copy_stale(&mut self, at: Micros, id: NodeId, key: KeyId) {
-        let newest = self.row(key).newest;
-        let Some(node) = self.node_mut(id) else { return };
-        // Most writes make no entry stale. Checking first avoids cloning the copy-on-write entries, which are shared
-        // with snapshots.
-        if !node.entry(key).is_some_and(|entry| entry.version < newest && entry.stale.is_none()) {
-            return;
-        }
-        let Some(entry) = node.entries.get_mut(key as usize).and_then(|entry| entry.as_mut()) else { return };
-        entry.stale = Some(at);
-        let version = entry.version;
-        self.record_entry_change(at, id, key, EntryState::Stale(version));
-        self.plan_bound(id, key, at);
+        self.observe_stored(at, id, key, &entry);
     }
 
     /// Removes an entry that the eviction policy has already removed from its lists.
     pub(super) fn evict(&mut self, at: Micros, id: NodeId, key: KeyId, why: EvictionReason) {
-        let Some(entry) = self.take_entry(at, id, key) else { return };
-        let dirty = self.node(id).and_then(|node| node.dirty(key)).is_some_and(|it| it.version == entry.version);
-        let victim = Victim { key, at, version: entry.version, dirty, used: entry.used, why };
-        if let Some(node) = self.node_mut(id) {
-            if node.victims.len() >= KEPT_VICTIMS {
-                node.victims.pop_front();
-            }
-            node.victims.push_back(victim);
-            node.evictions += 1;
-        }
-        self.stats.evictions += 1;
-        self.record_entry_change(at, id, key, EntryState::Evicted);
-        self.report_evicted(at, id, &victim);
+        let Some(entry) = self.take_entry(at, id, key) else {
+            return impossible!("the eviction policy lists only keys that have an entry");
+        };
+        self.observe_evicted(at, id, key, &entry, why);
     }
 
     /// Removes an entry from a node, but not from the lists of the eviction policy.
@@ -195,10 +160,10 @@ impl World {
         let node = self.node_mut(id)?;
         node.entry(key)?;
         let entry = node.entries.get_mut(key as usize)?.take()?;
+        debug_assert!(node.held > 0 && node.used >= u64::from(entry.size), "each entry is counted");
         node.held = node.held.saturating_sub(1);
         node.used = node.used.saturating_sub(u64::from(entry.size));
-        let stale = entry.stale.map_or(0, |since| at.saturating_sub(since));
-        self.stats.disagreed = self.stats.disagreed.max(stale);
+        self.observer.note_entry_gone(at, &entry);
         Some(entry)
     }
 
@@ -224,7 +189,7 @@ impl World {
 
     pub(super) fn expire(&mut self, at: Micros, id: NodeId, key: KeyId) {
         if self.drop_entry(at, id, key, EntryState::Expired) {
-            self.stats.expired += 1;
+            self.observer.count(Count::Expiry);
             self.report_expired(at, key);
         }
     }
@@ -255,9 +220,7 @@ impl World {
                 voided += u16::from(request.asked.is_some() && request.ended.is_none());
             }
         }
-        if let Some(row) = self.row_mut(key).filter(|_| voided > 0) {
-            row.loads = row.loads.saturating_sub(voided);
-        }
+        self.uncount_loads(key, voided);
     }
 
     /// Removes all entries of a node, and returns their number. Dirty values stay in the flush buffer.

@@ -44,7 +44,7 @@ impl World {
     pub(crate) fn shown_action(&self) -> Option<&LatestAction> {
         let newest = self.requests.last().map_or(0, |request| request.began);
         let hold = READING_TIME + self.settings().to_cache();
-        self.latest_action.as_ref().filter(|it| it.answered_at(self).is_none_or(|at| newest <= at + hold))
+        self.latest_action().filter(|it| it.answered_at(self).is_none_or(|at| newest <= at + hold))
     }
 
     /// The requests of the shown action, the newest first.

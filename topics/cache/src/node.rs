@@ -1,9 +1,11 @@
 //! The cache nodes' part of the read and write strategies.
 
 use crate::entries::LookupResult;
+use crate::observer::Count;
+use crate::protocol::{Due, Protocol};
 use crate::settings::{Loads, WriteStrategy};
 use crate::types::*;
-use crate::world::{Due, World};
+use explainer::impossible;
 use sim::Micros;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -14,17 +16,17 @@ const LEASE_LOADS: Micros = 10;
 /// take too long to compute.
 const MOST_FLUSHES_PER_OPERATION: Micros = 500;
 
-impl World {
+impl Protocol {
     /// Sends a node's answer to a message.
     fn answer(&mut self, at: Micros, to: &Message, kind: MessageKind, version: Version, token: u32) {
-        let message = World::message_of(kind, to.to, to.from, to.key);
+        let message = Protocol::message_of(kind, to.to, to.from, to.key);
         self.send(at, Message { version, token, request: to.request, ..message });
     }
 
     /// Answers a client's request that has waited at a cache node.
     fn answer_client(&mut self, at: Micros, id: NodeId, request: RequestId, kind: MessageKind, version: Version) {
-        let Some((client, key)) = self.request(request).map(|it| (it.client, it.key)) else { return };
-        let message = World::message_of(kind, Place::Node(id), Place::Client(client), key);
+        let Some((client, key)) = self.known_request(request).map(|it| (it.client, it.key)) else { return };
+        let message = Protocol::message_of(kind, Place::Node(id), Place::Client(client), key);
         // A token of 1 tells the client that the node was already handling the request when it crashed.
         let token = u32::from(kind == MessageKind::Refused);
         self.send(at, Message { version, token, request: Some(request), ..message });
@@ -52,7 +54,7 @@ impl World {
             Kind::Down | Kind::Overloaded if message.batch.is_some() => self.flush_failed(at, id, message),
             Kind::Down | Kind::Overloaded if message.token != 0 => self.load_answered(at, id, message),
             Kind::Down | Kind::Overloaded => self.put_failed(at, id, message),
-            _ => {}
+            _ => impossible!("a cache node gets no other messages"),
         }
     }
 
@@ -69,14 +71,14 @@ impl World {
 
     /// Handles a read: answers with the value, or treats it as a miss.
     fn get(&mut self, at: Micros, id: NodeId, message: &Message) {
-        let Some(request) = message.request else { return };
+        let Some(request) = message.request else { return impossible!("a read belongs to a request") };
         let (key, tries) = (message.key, self.request(request).map_or(0, |it| it.tries));
         match self.look_up(at, id, key) {
             LookupResult::Hit(version) => {
                 self.set_outcome(request, if tries > 0 { Outcome::Shared } else { Outcome::Hit });
                 self.answer(at, message, MessageKind::Value, version, 0);
                 if self.needs_refresh(at, id, key) {
-                    self.stats.refreshes += 1;
+                    self.observer.count(Count::Refresh);
                     self.report_refresh(at, id, key);
                     self.begin_load(at, id, key, None);
                 }
@@ -140,7 +142,7 @@ impl World {
         let token = self.token();
         let Some(node) = self.node_mut(id) else { return };
         node.loads.push(Load { key, token, began: at, leader, waiting: Vec::new(), void: false });
-        let message = World::message_of(MessageKind::Query, Place::Node(id), Place::Db, key);
+        let message = Protocol::message_of(MessageKind::Query, Place::Node(id), Place::Db, key);
         self.send(at, Message { request: leader, token, ..message });
         self.count_load(at, key, leader);
     }
@@ -156,11 +158,11 @@ impl World {
         let written = node.entry(key).is_some_and(|it| it.origin == Origin::Write && it.since >= load.began);
         let written = written || node.dirty(key).is_some();
         if !load.void {
-            self.uncount_load(key);
+            self.uncount_loads(key, 1);
         }
         if message.kind == MessageKind::Row {
             if load.void {
-                self.stats.refused_sets += 1;
+                self.observer.count(Count::RefusedSet);
                 self.report_void(at, id, key, load.leader);
             } else if !written {
                 let origin = match load.leader.and_then(|leader| self.request(leader)).and_then(|it| it.outcome) {
@@ -181,7 +183,9 @@ impl World {
     /// Handles a client's message that asks a cache node to store a value. The client has loaded or written this value.
     fn set(&mut self, at: Micros, id: NodeId, message: &Message) {
         let (key, version) = (message.key, message.version);
-        let Some(request) = message.request.and_then(|id| self.request(id)) else { return };
+        let Some(request) = message.request.and_then(|id| self.request(id)) else {
+            return impossible!("a set belongs to a request");
+        };
         let (request, kind, early) = (request.id, request.kind, request.outcome == Some(Outcome::Early));
         if kind == OpKind::Write {
             self.void_loads(id, key);
@@ -195,7 +199,7 @@ impl World {
             let before = node.leases.len();
             node.leases.retain(|lease| lease.key != key || lease.token != message.token || lease.until <= at);
             if node.leases.len() == before {
-                self.stats.refused_sets += 1;
+                self.observer.count(Count::RefusedSet);
                 return self.report_void(at, id, key, Some(request));
             }
         }
@@ -220,7 +224,9 @@ impl World {
 
     /// Write-through: sends a write on to the database. Writes of the same key are sent one after the other.
     fn put(&mut self, at: Micros, id: NodeId, message: &Message) {
-        let (key, Some(request)) = (message.key, message.request) else { return };
+        let (key, Some(request)) = (message.key, message.request) else {
+            return impossible!("a write belongs to a request");
+        };
         let Some(node) = self.node_mut(id) else { return };
         if let Some(puts) = node.puts.iter_mut().find(|puts| puts.key == key) {
             puts.waiting.push_back(request);
@@ -232,14 +238,14 @@ impl World {
 
     /// Write-through: sends the next write of a key to the database. Writes that have waited for too long are refused.
     fn put_next(&mut self, at: Micros, id: NodeId, key: KeyId) {
-        let first = |world: &World| {
-            let puts = world.node(id)?.puts.iter().find(|puts| puts.key == key)?;
+        let first = |protocol: &Protocol| {
+            let puts = protocol.node(id)?.puts.iter().find(|puts| puts.key == key)?;
             puts.waiting.front().copied()
         };
-        let late = |world: &World, request| {
-            world
+        let late = |protocol: &Protocol, request| {
+            protocol
                 .request(request)
-                .is_some_and(|it| at.saturating_sub(it.began) > world.settings().queue_timeout.micros())
+                .is_some_and(|it| at.saturating_sub(it.began) > protocol.settings().queue_timeout.micros())
         };
         while let Some(request) = first(self).filter(|request| late(self, *request)) {
             self.put_done(id, key, Some(request));
@@ -251,7 +257,7 @@ impl World {
             }
             return;
         };
-        let message = World::message_of(MessageKind::Write, Place::Node(id), Place::Db, key);
+        let message = Protocol::message_of(MessageKind::Write, Place::Node(id), Place::Db, key);
         self.send(at, Message { request: Some(request), ..message });
     }
 
@@ -265,6 +271,7 @@ impl World {
     /// Write-through: the database has committed a write, so the cache stores the value and acknowledges the write.
     fn put_committed(&mut self, at: Micros, id: NodeId, message: &Message) {
         let (key, version) = (message.key, message.version);
+        // After a crash, the node no longer knows the write.
         let Some(request) = self.put_done(id, key, message.request) else { return };
         self.void_loads(id, key);
         let took = self.settings().to_db() * 2 + self.settings().operation_time.micros();
@@ -277,6 +284,7 @@ impl World {
 
     /// Write-through: the database has refused a write.
     fn put_failed(&mut self, at: Micros, id: NodeId, message: &Message) {
+        // After a crash, the node no longer knows the write.
         let Some(request) = self.put_done(id, message.key, message.request) else { return };
         self.answer_client(at, id, request, message.kind, 0);
         self.put_next(at, id, message.key);
@@ -284,11 +292,12 @@ impl World {
 
     /// Write-back: acknowledges a write as soon as the cache holds it.
     fn accept(&mut self, at: Micros, id: NodeId, message: &Message) {
-        let (key, Some(request)) = (message.key, message.request) else { return };
-        let Some(version) = self.issue_version(at, key) else { return };
-        let Some(row) = self.row_mut(key) else { return };
-        (row.newest, row.newest_at) = (version, at);
-        self.stats.taken += 1;
+        let (key, Some(request)) = (message.key, message.request) else {
+            return impossible!("a write belongs to a request");
+        };
+        let Some(version) = self.issue_version(at, key) else { return impossible!("a written key has a row") };
+        self.note_newest(key, version);
+        self.observer.count(Count::TakenWrite);
         if let Some(request) = self.request_mut(request) {
             request.version = version;
         }
@@ -324,6 +333,7 @@ impl World {
     /// Sends all dirty values to the database in batches, except for values that are already on their way.
     pub(super) fn flush_due(&mut self, at: Micros, id: NodeId, life: u32) {
         let most = self.settings().write_back_batch;
+        // A crash has cancelled the flushes that were planned before it.
         let Some(node) = self.node_mut(id).filter(|node| node.up && node.life == life) else { return };
         node.flushing = false;
         let mut taken: Vec<(KeyId, Version)> = Vec::new();
@@ -334,7 +344,7 @@ impl World {
         }
         for batch in taken.chunks(most) {
             let key = batch.first().map_or(0, |first| first.0);
-            let message = World::message_of(MessageKind::Flush, Place::Node(id), Place::Db, key);
+            let message = Protocol::message_of(MessageKind::Flush, Place::Node(id), Place::Db, key);
             self.report_flush(at, id, batch);
             self.send(at, Message { batch: Some(batch.into()), ..message });
         }
@@ -344,6 +354,7 @@ impl World {
     fn flushed(&mut self, at: Micros, id: NodeId, message: &Message) {
         for (key, version) in message.batch.iter().flat_map(|batch| batch.iter().copied()) {
             let Some(node) = self.node_mut(id) else { return };
+            // After a crash, the node no longer has the value.
             let Some(dirty) = node.dirty.iter_mut().find(|dirty| dirty.key == key) else { continue };
             if dirty.flying.is_none_or(|flying| flying.0 != version) {
                 continue;
@@ -364,6 +375,7 @@ impl World {
     fn flush_failed(&mut self, at: Micros, id: NodeId, message: &Message) {
         for (key, version) in message.batch.iter().flat_map(|batch| batch.iter().copied()) {
             let Some(node) = self.node_mut(id) else { return };
+            // After a crash, the node no longer has the value.
             let Some(dirty) = node.dirty.iter_mut().find(|dirty| dirty.key == key) else { continue };
             if let Some(flying) = dirty.flying.filter(|flying| flying.0 == version) {
                 dirty.writes += flying.1;
@@ -388,7 +400,7 @@ impl World {
         let puts = std::mem::take(&mut node.puts);
         for load in &loads {
             if !load.void {
-                self.uncount_load(load.key);
+                self.uncount_loads(load.key, 1);
             }
         }
         let reads = loads.into_iter().flat_map(|load| load.leader.into_iter().chain(load.waiting));
@@ -408,19 +420,13 @@ impl World {
         self.check_lost(at, Some(id), lost);
     }
 
-    /// Recomputes the newest version of a key after writes were lost. Acknowledged versions stay acknowledged, so a
-    /// read of the older value counts as stale.
-    fn recompute_newest(&mut self, key: KeyId) {
-        let kept = self.orphans.iter().filter(|orphan| orphan.key == key).map(|orphan| orphan.version).max();
-        let Some(row) = self.row_mut(key) else { return };
-        let left = row.version.max(kept.unwrap_or(0));
-        row.newest = row.newest.min(left);
-    }
-
     /// Records that the database stored (`done`) or refused one flushed value. Returns how many writes were coalesced
     /// into the value, or 0 if its cache node has since crashed.
     pub(super) fn settle_flush(&mut self, from: Place, key: KeyId, version: Version, done: bool) -> u32 {
-        let Place::Node(id) = from else { return 0 };
+        let Place::Node(id) = from else {
+            impossible!("only a cache node flushes");
+            return 0;
+        };
         let dirty = self.node_mut(id).and_then(|node| node.dirty.iter_mut().find(|dirty| dirty.key == key));
         let Some(dirty) = dirty else { return 0 };
         let Some((_, writes)) = dirty.flying.filter(|flying| flying.0 == version) else { return 0 };

@@ -1,12 +1,12 @@
 //! Which cache holds a key: one shard of the shared cache, or the local cache of each client.
 
+use crate::protocol::Protocol;
 use crate::settings::WriteStrategy;
 use crate::types::*;
-use crate::world::World;
 use sim::Micros;
 use std::ops::Range;
 
-impl World {
+impl Protocol {
     /// The nodes that may have a copy of a key.
     pub fn holders(&self, key: KeyId) -> Range<NodeId> {
         if self.settings().is_local() || self.nodes.is_empty() {
@@ -29,7 +29,7 @@ impl World {
         self.holders(key).min_by_key(|id| self.entry_in(*id, key).map_or(Version::MAX, |entry| entry.version))
     }
 
-    /// The key's entry in its [home](World::home).
+    /// The key's entry in its [home](Protocol::home).
     pub fn entry(&self, key: KeyId) -> Option<&Entry> {
         self.entry_in(self.home(key)?, key)
     }
@@ -44,7 +44,7 @@ impl World {
         let skips_own = self.settings().write != WriteStrategy::Around;
         for id in self.holders(key).filter(|id| !skips_own || from != Place::Client(*id)) {
             if !self.loses_delete(at, key, None) {
-                self.send(at, World::message_of(MessageKind::Invalidate, from, Place::Node(id), key));
+                self.send(at, Protocol::message_of(MessageKind::Invalidate, from, Place::Node(id), key));
             }
         }
     }

@@ -2,20 +2,35 @@
 
 use crate::naming;
 use crate::picture::key_of;
+use crate::protocol::Due;
 use crate::settings::{CapacityUnit, ReadStrategy, Settings, WriteStrategy};
 use crate::types::*;
 use crate::wording::run_time;
-use crate::world::{Due, World};
+use crate::world::World;
 use draw::scene::{Subject, Token};
 use explainer::words::{count, entries, milliseconds_number};
 use explainer::{NameGroup, Subjects, Tone, grouped};
 use sim::{Micros, decimal};
 
 /// The `Subject` for the database, written as `db` in URLs.
-pub const DB: Subject = Subject { kind: "db", id: 1 };
+pub const DB: Subject = SubjectKind::Db.subject(1);
+
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Client = "client",
+        Cache = "cache",
+        Key = "key",
+        Request = "request",
+        Db = "db",
+        Message = "message",
+    }
+    not_in_links {
+        Rank = "rank",
+    }
+}
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["client", "cache", "key", "request", "db", "message"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
     const NAME_GROUPS: &'static [&'static str] = &naming::GROUPS;
     const SHOP_WORDS: &'static [&'static str] =
         &["mug", "shirt", "lamp", "product", "bestseller", "price", "costs", "$"];
@@ -33,23 +48,25 @@ impl Subjects for World {
         all.push(DB);
         all.extend(self.followed_keys().into_iter().map(key));
         let latest = self.requests.len().saturating_sub(3);
-        all.extend(self.own.filter(|id| (*id as usize) < latest).map(request));
+        all.extend(self.own_request().filter(|id| (*id as usize) < latest).map(request));
         all.extend(self.requests.from(latest).map(|it| request(it.id)));
         all
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
         let index = subject.id.checked_sub(1)?;
-        match subject.kind {
-            "client" => ((index as usize) < self.clients.len()).then(|| self.naming.client(index as ClientId)),
-            "cache" => ((index as usize) < self.nodes.len()).then(|| self.naming.cache(index as NodeId)),
-            "db" => (index == 0).then(|| self.naming.database()),
-            "key" => (index < self.all_keys()).then(|| match self.absent(index) {
+        match SubjectKind::of(subject)? {
+            SubjectKind::Client => {
+                ((index as usize) < self.clients.len()).then(|| self.naming.client(index as ClientId))
+            }
+            SubjectKind::Cache => ((index as usize) < self.nodes.len()).then(|| self.naming.cache(index as NodeId)),
+            SubjectKind::Db => (index == 0).then(|| self.naming.database()),
+            SubjectKind::Key => (index < self.all_keys()).then(|| match self.absent(index) {
                 true => format!("{}, which does not exist", self.naming.key(index)),
                 false => self.naming.key(index),
             }),
             // A URL can refer to a request that has not started yet, so future requests need a name too.
-            "request" => (subject.id <= 10_000_000).then(|| match self.request(index) {
+            SubjectKind::Request => (subject.id <= 10_000_000).then(|| match self.request(index) {
                 Some(it) => {
                     let verb = if it.kind == OpKind::Read { "reads" } else { "writes" };
                     format!(
@@ -61,18 +78,18 @@ impl Subjects for World {
                 }
                 None => format!("request {}", subject.id),
             }),
-            "message" => (subject.id <= 100_000_000).then(|| match self.message(index) {
+            SubjectKind::Message => (subject.id <= 100_000_000).then(|| match self.message(index) {
                 Some(it) => self.message_name(it),
                 None => format!("message {}", subject.id),
             }),
-            _ => None,
+            SubjectKind::Rank => None,
         }
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
         let index = subject.id.checked_sub(1)?;
-        match subject.kind {
-            "client" => {
+        match SubjectKind::of(subject)? {
+            SubjectKind::Client => {
                 let it = self.clients.get(index as usize)?;
                 let waits = match it.open {
                     0 => "has no open requests".to_string(),
@@ -85,8 +102,8 @@ impl Subjects for World {
                     None => waits,
                 })
             }
-            "cache" => self.node_state(self.node(index as NodeId)?),
-            "db" => {
+            SubjectKind::Cache => self.node_state(self.node(index as NodeId)?),
+            SubjectKind::Db => {
                 let db = &self.db;
                 let slow = if db.slow > 1 { format!(", {} times as slow", db.slow) } else { String::new() };
                 Some(match db.up {
@@ -101,13 +118,13 @@ impl Subjects for World {
                     }
                 })
             }
-            "key" => self.key_state(index),
-            "request" => Some(self.request_state(self.request(index)?)),
-            "message" => {
+            SubjectKind::Key => self.key_state(index),
+            SubjectKind::Request => Some(self.request_state(self.request(index)?)),
+            SubjectKind::Message => {
                 let it = self.message(index)?;
                 Some(format!("sent at {}, arrives at {}", run_time(it.sent), run_time(it.arrives)))
             }
-            _ => None,
+            SubjectKind::Rank => None,
         }
     }
 
@@ -146,7 +163,7 @@ impl Subjects for World {
 
     /// `db` stands for `db-1`.
     fn subject(word: &str) -> Option<Subject> {
-        if word == "db" { Some(DB) } else { Subject::read(word, Self::KINDS) }
+        if word == SubjectKind::Db.key() { Some(DB) } else { Subject::read(word, Self::KINDS) }
     }
 }
 
@@ -256,7 +273,7 @@ impl World {
             }
             CapacityUnit::Entries => format!("holds {} of {}", grouped(node.held.into()), entries(self.room)),
         };
-        let stale = node.entries.iter().flatten().filter(|entry| entry.stale.is_some()).count();
+        let stale = node.entries.iter().flatten().filter(|entry| self.stale_since(entry).is_some()).count();
         let stale = if stale > 0 { format!(", {stale} stale") } else { String::new() };
         let dirty = if node.dirty.is_empty() { String::new() } else { format!(", {} dirty", node.dirty.len()) };
         let loads = if node.loads.is_empty() {
@@ -290,7 +307,7 @@ impl World {
                 None => ["not in ", &self.naming.cache(home)].concat(),
             },
             Some(entry) => {
-                let stale = if entry.stale.is_some() { ", stale" } else { "" };
+                let stale = if self.stale_since(entry).is_some() { ", stale" } else { "" };
                 let dirty = if node.is_dirty(key) { ", dirty" } else { "" };
                 format!("{} in {}{stale}{dirty}", self.version_name(key, entry.version), self.naming.cache(home))
             }
@@ -326,7 +343,7 @@ impl World {
                 let what = self.version_name(it.key, it.version);
                 match it.outcome {
                     Some(Outcome::Failed) => "failed".into(),
-                    _ if it.stale => format!("read {what}, stale, in {took} ms"),
+                    _ if self.is_stale(it) => format!("read {what}, stale, in {took} ms"),
                     Some(Outcome::Written) => format!("wrote {what} in {took} ms"),
                     Some(Outcome::Hit) => format!("a hit: {what} in {took} ms"),
                     Some(Outcome::Miss) => format!("a miss: {what} in {took} ms"),
@@ -338,23 +355,23 @@ impl World {
 }
 
 pub fn client(id: ClientId) -> Subject {
-    Subject { kind: "client", id: u32::from(id) + 1 }
+    SubjectKind::Client.subject(u32::from(id) + 1)
 }
 
 pub fn node(id: NodeId) -> Subject {
-    Subject { kind: "cache", id: u32::from(id) + 1 }
+    SubjectKind::Cache.subject(u32::from(id) + 1)
 }
 
 pub fn key(id: KeyId) -> Subject {
-    Subject { kind: "key", id: id + 1 }
+    SubjectKind::Key.subject(id + 1)
 }
 
 /// The `Subject` for a request. `id` is 0-based; URLs and the UI number requests from 1.
 pub fn request(id: RequestId) -> Subject {
-    Subject { kind: "request", id: id + 1 }
+    SubjectKind::Request.subject(id + 1)
 }
 
 /// The `Subject` for a message. `id` is 0-based; URLs and the UI number messages from 1.
 pub fn message(id: u32) -> Subject {
-    Subject { kind: "message", id: id + 1 }
+    SubjectKind::Message.subject(id + 1)
 }

@@ -2,7 +2,8 @@
 //! from the values of these types and the current time.
 
 use crate::model::{Cache, EvictionReason};
-use crate::world::Due;
+use crate::observer::{Freshness, KeyHistory, Sealed, Tally, Usage};
+use crate::protocol::Due;
 use sim::Micros;
 use sim::cow_vec::CowVec;
 use std::collections::VecDeque;
@@ -201,15 +202,7 @@ pub struct Request {
     pub outcome: Option<Outcome>,
     /// The version that the request wrote or read. 0 until it is known.
     pub version: Version,
-    /// The newest version of the key that had been acknowledged when the request began.
-    pub newest: Version,
-    /// When the newest acknowledged version of the key (`newest`) was acknowledged.
-    pub newest_at: Micros,
-    /// This client's latest acknowledged write of the key when the request began. Used to check read-your-writes.
-    pub mine: Option<Version>,
-    /// Whether a read returned a stale value: an older version than the newest one that had been acknowledged when the
-    /// read began.
-    pub stale: bool,
+    pub freshness: Sealed<Freshness>,
     /// How often the request had to wait for a lease and ask the cache again.
     pub tries: u8,
     /// The ID of the request's lease, or 0 if it has none.
@@ -246,7 +239,7 @@ pub struct Client {
     pub paused: Option<(Micros, Micros)>,
     pub flights: Vec<Flight>,
     /// For each key that the client has written, the newest version whose write was acknowledged. Sorted by key.
-    pub wrote: Vec<(KeyId, Version)>,
+    pub wrote: Sealed<Vec<(KeyId, Version)>>,
     /// Messages and requests that wait for the end of the client's pause, in order.
     pub(super) inbox: VecDeque<Due>,
 }
@@ -284,12 +277,7 @@ pub struct Entry {
     pub took: u32,
     /// The size of the entry in bytes, or 1 if the cache's capacity is a number of entries.
     pub size: u32,
-    /// When the entry became stale. `None` while it is up to date.
-    pub stale: Option<Micros>,
-    /// When the entry was last read or written.
-    pub used: Micros,
-    /// The number of hits since the entry's value was stored.
-    pub hits: u32,
+    pub usage: Sealed<Usage>,
 }
 
 /// Write-back: an acknowledged value that the database does not have yet.
@@ -379,13 +367,7 @@ pub struct Node {
     pub loads: Vec<Load>,
     pub leases: Vec<Lease>,
     pub puts: Vec<PendingWrites>,
-    /// The latest evictions of the cache node, the newest last.
-    pub victims: VecDeque<Victim>,
-    /// How many reads found their key in this cache node.
-    pub hits: u64,
-    /// How many reads did not find their key in this cache node.
-    pub misses: u64,
-    pub evictions: u64,
+    pub tally: Sealed<Tally>,
     /// Whether the cache node has scheduled its next flush.
     pub(super) flushing: bool,
 }
@@ -415,22 +397,11 @@ pub struct Row {
     pub version: Version,
     /// When the database committed its version of the key.
     pub since: Micros,
-    /// The newest version of the key: committed by the database, or accepted by a write-back cache.
-    pub newest: Version,
-    /// When the newest version of the key was committed or accepted.
-    pub newest_at: Micros,
-    /// The newest version of the key that was acknowledged to a client. This version may have been lost since.
-    pub acked: Version,
-    /// When the version `acked` was acknowledged to its client.
-    pub acked_at: Micros,
     /// The highest version number that the key has had. Numbers of lost writes are not used again.
     pub issued: Version,
-    /// How many loads of the key into a cache are under way.
-    pub loads: u16,
-    /// The 1-based index of the key's latest commit in `World::commits`, or 0 if there is none.
+    /// The 1-based index of the key's latest commit in `Protocol::commits`, or 0 if there is none.
     pub commits: u32,
-    /// The 1-based index of the key's latest change in `World::entry_changes`, or 0 if there is none.
-    pub entry_changes: u32,
+    pub history: Sealed<KeyHistory>,
 }
 
 /// A value that the database has committed.
@@ -439,7 +410,7 @@ pub struct Commit {
     pub at: Micros,
     pub key: KeyId,
     pub version: Version,
-    /// The 1-based index of the key's previous commit in `World::commits`, or 0 if there is none.
+    /// The 1-based index of the key's previous commit in `Protocol::commits`, or 0 if there is none.
     pub before: u32,
 }
 
@@ -501,116 +472,6 @@ pub struct Database {
     pub waiting: VecDeque<Job>,
     /// The database's record of each key. The record of an absent key never gets a version.
     pub rows: CowVec<Row>,
-    /// The total busy time of all database slots up to the timestamp `counted`, in µs.
-    pub(super) busy: u64,
-    pub(super) counted: Micros,
     /// The ID for the next database operation.
     pub(super) next: u32,
-}
-
-/// Statistics for one sampling interval.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Sample {
-    /// When the statistics sample was taken.
-    pub at: Micros,
-    /// The number of successful reads since the previous sample.
-    pub reads: u32,
-    pub hits: u32,
-    /// The number of reads since the previous sample that missed in the cache and then failed in the database.
-    pub failed: u32,
-    /// The sum of the latencies of the successful reads since the previous sample, in µs.
-    pub time: u64,
-    /// The 99th percentile of the latencies of the successful reads since the previous sample, in µs.
-    pub p99: u32,
-    /// The number of stale reads since the previous sample.
-    pub stale: u32,
-    /// The number of operations that the database has finished since the previous sample.
-    pub queries: u32,
-    /// The length of the database's queue when the sample was taken.
-    pub queue: u32,
-    /// The number of dirty values in all caches when the sample was taken.
-    pub dirty: u32,
-}
-
-/// Totals since the beginning of the run.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Stats {
-    /// The number of finished reads, including failed ones.
-    pub reads: u64,
-    /// The number of finished writes, including failed ones.
-    pub writes: u64,
-    pub hits: u64,
-    pub misses: u64,
-    pub shared: u64,
-    pub early: u64,
-    pub filtered: u64,
-    pub direct: u64,
-    pub failed_reads: u64,
-    /// The number of failed reads that had missed in the cache before.
-    pub failed_misses: u64,
-    pub failed_writes: u64,
-    /// The sum of the latencies of successful reads, in µs.
-    pub read_time: u64,
-    /// The sum of the latencies of successful writes, in µs.
-    pub write_time: u64,
-    /// The sum of the latencies of hits, in µs.
-    pub hit_time: u64,
-    /// The sum of the latencies of misses, in µs. Reads that shared the load of another read do not count.
-    pub miss_time: u64,
-    /// The latencies of successful reads in µs, in the order in which they ended.
-    pub read_latency: CowVec<u32>,
-    /// The latencies of hits in µs, in the order in which the hits ended.
-    pub hit_latency: CowVec<u32>,
-    /// The latencies of successful reads other than hits, in µs, in completion order.
-    pub miss_latency: CowVec<u32>,
-    /// The number of reads that belonged to a scan and asked the cache, including failed ones.
-    pub scan_reads: u64,
-    /// The number of reads that belonged to a scan and found their key in the cache.
-    pub scan_hits: u64,
-    pub stale: u64,
-    /// The longest time from the acknowledgement of a key's latest write to a read that returned an older value, in µs.
-    pub oldest: Micros,
-    /// The sum over the stale reads of the time since their value was first replaced, in µs.
-    pub stale_ages: u64,
-    /// The longest time from the replacement of a value to a stale read that returned it, in µs.
-    pub longest_stale_age: Micros,
-    pub lost_deletes: u64,
-    /// The longest time for which any entry was stale before it was removed or replaced, in µs.
-    pub disagreed: Micros,
-    /// The number of acknowledged writes that no longer exist anywhere.
-    pub lost: u64,
-    pub evictions: u64,
-    pub expired: u64,
-    /// The number of values that a cache did not store, because the lease for loading them was no longer valid.
-    pub refused_sets: u64,
-    /// The number of values that a cache did not store, because they were too large or the eviction policy did not
-    /// admit them.
-    pub bypassed: u64,
-    /// The number of operations that the database has finished.
-    pub queries: u64,
-    /// How many of the database's finished operations were reads.
-    pub db_reads: u64,
-    /// How many of the database's finished operations were flushes.
-    pub flushes: u64,
-    /// The total time that the database worked on its finished operations, in µs.
-    pub served: u64,
-    /// The number of writes that write-back caches have acknowledged.
-    pub taken: u64,
-    /// The number of values flushed to the database.
-    pub flushed: u64,
-    /// The number of acknowledged writes coalesced into the flushed values.
-    pub flushed_writes: u64,
-    /// The number of operations that the database refused, because it was down or overloaded.
-    pub turned_away: u64,
-    /// The peak length of the database's queue.
-    pub queue: u32,
-    /// The peak number of concurrent loads of a single key.
-    pub loads: u32,
-    /// The number of loads that caches began in the background.
-    pub refreshes: u64,
-    /// The number of requests for absent keys that the Bloom filter let pass.
-    pub passed: u64,
-    /// The number of requests that the workload has made.
-    pub made: u64,
-    pub samples: CowVec<Sample>,
 }

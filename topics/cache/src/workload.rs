@@ -1,13 +1,14 @@
 //! The workload: which keys the clients request, and when.
 
 use crate::model::Bloom;
+use crate::observer::{Count, Sealed};
+use crate::protocol::{Due, Protocol, Setup};
 use crate::settings::{CapacityUnit, KeyPattern, MAX_REQUESTS, Settings, WrittenKeys};
 use crate::types::*;
-use crate::world::{Due, Setup, World};
 use explainer::Percent;
 use sim::latency::Delay;
 use sim::random::{Stream, stream};
-use sim::{Micros, SECOND, quantile};
+use sim::{Micros, SECOND};
 use std::hash::{Hash, Hasher};
 
 /// The number of times that the hot spot moves during a run.
@@ -79,10 +80,8 @@ pub struct WorkloadState {
     pub next_client: u32,
     /// Whether the latest request belongs to a scan.
     pub(super) scans: bool,
-    /// The statistics since the latest sample.
-    pub(super) sample: Sample,
-    /// The latencies of successful reads since the latest sample.
-    pub(super) times: Vec<Micros>,
+    /// The number of requests that the workload has made.
+    made: u64,
 }
 
 impl WorkloadState {
@@ -165,12 +164,14 @@ pub(super) fn filter(settings: &Settings, keys: KeyId) -> Option<Bloom> {
     Some(filter)
 }
 
-impl World {
+impl Protocol {
     /// Whether the Bloom filter says that the key does not exist. `false` if there is no Bloom filter.
     pub(super) fn filtered(&mut self, key: KeyId) -> bool {
         let Some(filter) = &self.setup.bloom else { return false };
         let known = filter.may_have(key);
-        self.stats.passed += u64::from(known && self.absent(key));
+        if known && self.absent(key) {
+            self.observer.count(Count::FalsePositive);
+        }
         !known
     }
 
@@ -193,7 +194,7 @@ impl World {
 
     fn plan_arrival(&mut self, at: Micros) {
         let rate = self.settings().rate;
-        if rate == 0 || self.stats.made >= MAX_REQUESTS {
+        if rate == 0 || self.work.made >= MAX_REQUESTS {
             return;
         }
         let gap = -libm::log(self.random.arrivals.unit()) * SECOND as f64 / f64::from(rate);
@@ -220,7 +221,7 @@ impl World {
         let key = if !writes && missing { self.setup.keys + self.random.keys.below(self.setup.keys) } else { key };
         self.work.scans &= !self.absent(key);
         let client = self.random.clients.below(self.clients.len() as u32) as ClientId;
-        self.stats.made += 1;
+        self.work.made += 1;
         self.invoke(at, client, if writes { OpKind::Write } else { OpKind::Read }, key, false);
         self.plan_arrival(at);
     }
@@ -232,12 +233,12 @@ impl World {
 
     pub(super) fn burst_due(&mut self, at: Micros) {
         let next = at + self.settings().burst_interval.micros();
-        if at >= self.settings().workload_length() || self.stats.made >= MAX_REQUESTS {
+        if at >= self.settings().workload_length() || self.work.made >= MAX_REQUESTS {
             return;
         }
         let (n, key) = (self.settings().burst_size, self.draw_key());
         self.work.scans = false;
-        self.stats.made += u64::from(n);
+        self.work.made += u64::from(n);
         self.report_burst(at, n, key, false);
         self.burst(at, n, key, false);
         if next < self.settings().workload_length() {
@@ -300,26 +301,12 @@ impl World {
                     expires: left,
                     took: took as u32,
                     size: self.size(key),
-                    stale: None,
-                    used: 0,
-                    hits: 0,
+                    usage: Sealed::default(),
                 };
                 self.put_entry(0, home, key, entry);
             }
         }
         self.random = random;
-    }
-
-    /// Stores a statistics sample, and schedules the next one.
-    pub(super) fn sample(&mut self, at: Micros) {
-        let sorted = quantile::sorted(&std::mem::take(&mut self.work.times));
-        let p99 = quantile::of_sorted(&sorted, 0.99).unwrap_or(0).min(Micros::from(u32::MAX)) as u32;
-        let (queue, dirty) = (self.db.waiting.len() as u32, self.dirty());
-        let sample = Sample { at, p99, queue, dirty, ..std::mem::take(&mut self.work.sample) };
-        self.stats.samples.push(sample);
-        if at < self.work_ends() {
-            self.queue.schedule(at + self.setup.sample, Due::Sample);
-        }
     }
 
     /// The number of dirty values in all caches.

@@ -6,12 +6,15 @@ pub use products::ORIGIN;
 
 use crate::actions::MAX_PAUSE_MS;
 use crate::naming::default_client;
+use crate::observer::Invariant;
+use crate::picture::Extra;
 use crate::settings::{Action, CapacityUnit, Loads, Placement, Product, Setting, Settings, WriteStrategy};
+use crate::subjects::SubjectKind;
 use crate::subjects::{DB, client, node};
 use crate::types::{ClientId, NodeId};
 use explainer::faults::{Episode, FaultKind, Guarantee, Move, Plan, Remedy, logged_sentence, settings_of};
 use explainer::words::listed;
-use explainer::{Assignment, Event, Player, SettingRules, SettingsSchema};
+use explainer::{Assignment, Event, OptionalPart, Player, SettingRules, SettingsSchema};
 use sim::{MS, Micros};
 
 const KEY: u32 = 1;
@@ -185,26 +188,23 @@ fn faults(settings: &Settings) -> Vec<FaultKind> {
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     // By then, the cache has stored what a stale read has loaded.
     let shown_after = settings.within_limits().to_cache();
-    let guarantee = |check, title, remedies| Guarantee {
-        check,
-        title,
-        parts: vec!["write-steps"],
-        shown_after,
-        remedies,
-        ..Guarantee::default()
+    let guarantee = |check: Invariant, title, remedies| {
+        let parts = vec![Extra::WriteSteps.key()];
+        let mut guarantee =
+            Guarantee { check: check.key(), title, parts, shown_after, remedies, ..Guarantee::default() };
+        if settings.product != Product::None {
+            products::adapt(&mut guarantee, check, settings);
+        }
+        guarantee
     };
     let through = Remedy::new("write-through", vec![Setting::Write.to(WriteStrategy::Through)]);
     let expiry = Remedy::new("a TTL within the bound", vec![Setting::Ttl.to(ttl_within_bound(settings))]);
-    let mut all = vec![
-        guarantee("fresh", "A read sees the latest write", remedies_for_stale_reads(settings)),
-        guarantee("ryw", "You see your own writes", remedies_for_stale_reads(settings)),
-        guarantee("durable", "No acknowledged write is lost", vec![through]),
-        guarantee("bounded", "A stale entry leaves in time", vec![expiry]),
-    ];
-    if settings.product != Product::None {
-        all.iter_mut().for_each(|guarantee| products::adapt(guarantee, settings));
-    }
-    all
+    vec![
+        guarantee(Invariant::Fresh, "A read sees the latest write", remedies_for_stale_reads(settings)),
+        guarantee(Invariant::ReadYourWrites, "You see your own writes", remedies_for_stale_reads(settings)),
+        guarantee(Invariant::Durable, "No acknowledged write is lost", vec![through]),
+        guarantee(Invariant::Bounded, "A stale entry leaves in time", vec![expiry]),
+    ]
 }
 
 /// In ms, with room for its jitter.
@@ -236,7 +236,8 @@ fn remedies_for_stale_reads(settings: &Settings) -> Vec<Remedy> {
 
 /// A write is told by its strategy and its end, and a read by its last two events, such as a miss and its value.
 fn sentence(step: &Move, events: &[Event]) -> String {
-    let request = events.first().and_then(|event| event.subject).filter(|subject| subject.kind == "request");
+    let request =
+        events.first().and_then(|event| event.subject).filter(|subject| SubjectKind::Request.includes(*subject));
     match Vec::from_iter(events.iter().filter(|event| request.is_some() && event.subject == request))[..] {
         [begun, .., result] if (0..MOST_CLIENTS as ClientId).any(|id| write(id).action == step.action) => {
             format!("{} {}.", begun.text, result.head)

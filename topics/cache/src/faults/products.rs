@@ -1,5 +1,6 @@
 //! What a verdict on a real cache rests on, and the remedies that it has, in its own spelling.
 
+use crate::observer::Invariant;
 use crate::settings::{Product, ReadStrategy, Setting, Settings, WriteStrategy};
 use crate::wording::rounded_time;
 use explainer::faults::{Guarantee, Premise, Remedy};
@@ -10,7 +11,7 @@ pub const ORIGIN: &str = "origin";
 const SECOND_MS: u64 = 1_000;
 
 /// Replaces a guarantee's remedies, of which leases and write-through exist in none of these products.
-pub fn adapt(guarantee: &mut Guarantee, settings: &Settings) {
+pub fn adapt(guarantee: &mut Guarantee, check: Invariant, settings: &Settings) {
     let lower = |label: &str| [&label[..1].to_ascii_lowercase(), &label[1..]].concat();
     let write = Premise::new(Setting::Write, format!("the write strategy “{}”", settings.write.label()));
     let origin = Premise { key: ORIGIN, words: "no data that is only in the cache".into() };
@@ -20,16 +21,18 @@ pub fn adapt(guarantee: &mut Guarantee, settings: &Settings) {
         None => "no time to live".into(),
     };
     let delete = delete_after_write(settings);
-    (guarantee.premises, guarantee.remedies) = match guarantee.check {
-        "durable" => (vec![write, origin], Vec::from_iter(delete)),
-        "bounded" => (vec![write, placement, Premise::new(Setting::Ttl, ttl)], Vec::from_iter(expiry(settings))),
+    (guarantee.premises, guarantee.remedies) = match check {
+        Invariant::Durable => (vec![write, origin], Vec::from_iter(delete)),
+        Invariant::Bounded => {
+            (vec![write, placement, Premise::new(Setting::Ttl, ttl)], Vec::from_iter(expiry(settings)))
+        }
         _ => (vec![write, placement], delete.into_iter().chain([bypass(settings)]).collect()),
     };
-    guarantee.not_judged = match guarantee.check {
-        "ryw" if settings.is_local() => {
+    guarantee.not_judged = match check {
+        Invariant::ReadYourWrites if settings.is_local() => {
             Some("a user’s next request may reach another server, which it never does here")
         }
-        "durable" if settings.product == Product::Unknown && settings.write != WriteStrategy::Back => {
+        Invariant::Durable if settings.product == Product::Unknown && settings.write != WriteStrategy::Back => {
             Some("the cache is not known, and some acknowledge a write before the database has it")
         }
         _ => None,

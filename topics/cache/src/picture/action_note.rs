@@ -55,7 +55,7 @@ pub fn burst(world: &World, reads: &[&Request]) -> Option<String> {
         return Some(format!("{all}: {} {state}.", number(many)));
     }
     let hits = count(counted(|it| it.outcome == Some(Outcome::Hit)), "hit");
-    let stale = match counted(|it| it.stale) {
+    let stale = match reads.iter().filter(|it| world.is_stale(it)).count() {
         0 => String::new(),
         stale => format!(", and {} got a stale {}", number(stale), world.naming.value_noun()),
     };
@@ -99,7 +99,9 @@ pub fn story(world: &World, request: &Request) -> String {
         (_, Some(_)) if world.absent(request.key) => {
             format!("{who} learns that there is no such {}.", naming.key_noun())
         }
-        (_, Some(took)) if request.stale => format!("{who} waited {took} for {value}, and got the stale {version}."),
+        (_, Some(took)) if world.is_stale(request) => {
+            format!("{who} waited {took} for {value}, and got the stale {version}.")
+        }
         (Some(Outcome::Hit), Some(_)) if world.settings().is_local() => {
             format!("{what} was a hit in {who}’s local cache, with no network trip.")
         }

@@ -3,8 +3,9 @@
 use crate::import::answer::{Answer, WANTED, entries, keys, lru};
 use crate::model::curves::{OPTIMAL, line_name};
 use crate::readouts::miss_ratios;
+use crate::subjects::SubjectKind;
 use draw::chart::{Axis, curves};
-use draw::scene::{Scene, Subject, Token};
+use draw::scene::{Scene, Token};
 use explainer::words::{bytes, percent_number, shortened};
 use explainer::{View, grouped};
 use sim::decimal::fixed;
@@ -116,7 +117,7 @@ fn popularity(sketch: &mut Sketch, charts: &mut Scene, answer: &Answer, rect: (f
     sketch.path(&Path::through(dots.iter().map(|dot| place(dot.0, dot.1))), Style::line(Token::Blue, THIN));
     for (rank, count) in dots {
         let label = format!("rank {}: {} requests", grouped(rank as i64), grouped(count as i64));
-        sketch.hit_area(place(rank, count).into(), Subject { kind: "rank", id: rank as u32 }, &label);
+        sketch.hit_area(place(rank, count).into(), SubjectKind::Rank.subject(rank as u32), &label);
         sketch.circle(place(rank, count), THICK, Style::filled(Token::Blue));
     }
 }

@@ -46,7 +46,7 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture) {
 pub fn draw_client(sketch: &mut Sketch, picture: &Picture, client: &Client, id: ClientId, area: Area) {
     let world = picture.world;
     let request = picture.trip_of(id).map(|trip| trip.request);
-    let colour = request.map_or(Token::Soft, pieces::colour_of);
+    let colour = request.map_or(Token::Soft, |request| pieces::colour_of(picture.world, request));
     let is_named = world.clients.len() <= MOST_NAMED || world.naming.has_named_clients();
     // A server with a local cache has the name in its heading.
     let has_caption = is_named && !world.settings().is_local();
@@ -84,12 +84,13 @@ fn draw_request(sketch: &mut Sketch, Picture { world, .. }: &Picture, request: &
     let subject = subjects::request(request.id);
     sketch.hit_area(area, subject, &world.name(subject).unwrap_or_default());
     if request.open() || request.outcome == Some(Outcome::Failed) || area.w < PRICED_WIDTH * sketch.em {
-        return pieces::bubble(sketch, world, request.key, area, pieces::colour_of(request));
+        return pieces::bubble(sketch, world, request.key, area, pieces::colour_of(world, request));
     }
     let area = area.padded(sketch.space.tiny, 0.0).narrowed_to(WIDEST_ANSWER * sketch.em);
     let (shape, price) = area.split_left(0.34 * area.w);
-    pieces::bubble(sketch, world, request.key, shape, pieces::colour_of(request));
-    let look = if request.stale { Look::Tinted(Token::Red) } else { pieces::price_look(world, request.version) };
+    pieces::bubble(sketch, world, request.key, shape, pieces::colour_of(world, request));
+    let look =
+        if world.is_stale(request) { Look::Tinted(Token::Red) } else { pieces::price_look(world, request.version) };
     pieces::tag(sketch, world, price, &pieces::price(world, request.key, request.version), look);
 }
 

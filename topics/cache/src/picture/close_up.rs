@@ -96,7 +96,7 @@ fn note(picture: &Picture, shelved: &[Shelved]) -> String {
 }
 
 fn loop_note(Picture { world, recent, .. }: &Picture) -> Option<String> {
-    let victim = world.node(0)?.victims.back().filter(|it| world.entry(it.key).is_none())?.key;
+    let victim = world.tally(world.node(0)?).victims.back().filter(|it| world.entry(it.key).is_none())?.key;
     let when = match steps_between(world, recent.iter().find(|it| !it.open())?.key, victim) {
         0 => "now".into(),
         1 => "next".into(),

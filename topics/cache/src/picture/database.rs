@@ -38,7 +38,7 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, outdated: Option<KeyId>) -> 
     }
     let asked = road::latest_errand(picture).map(|it| (it.key, road::colour_of(it)));
     let light = |key| match world.entry(key) {
-        Some(entry) if Some(key) == outdated => Some(entry.stale.map_or(pieces::WRITE, |_| Token::Red)),
+        Some(entry) if Some(key) == outdated => Some(world.stale_since(entry).map_or(pieces::WRITE, |_| Token::Red)),
         _ => asked.filter(|it| it.0 == key).map(|it| it.1),
     };
     let keys = world.setup.keys;

@@ -73,7 +73,7 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, node: &Node, section: &Secti
         draw_product(sketch, picture, node, key, entry, disc, plate);
         draw_mark(sketch, listed.mark, most, board.is_some() && cell.w >= NUMBERED_WIDTH * sketch.em, disc);
         if let Some(front) = front {
-            let look = match entry.stale {
+            let look = match picture.world.stale_since(entry) {
                 Some(_) => Look::Tinted(Token::Red),
                 None if node.is_dirty(key) => Look::Solid(WRITE),
                 None if is_hit(picture, node, key) => Look::Tinted(pieces::HIT),
@@ -108,13 +108,14 @@ fn latest_move(picture: &Picture, node: &Node, Section { list, board, .. }: &Sec
         return None;
     }
     let entry = node.entry(key)?;
+    let last_use = |entry| picture.world.usage(entry).used;
     let progress = |since| ease(between(picture.at, since, since + GLIDE));
     match node.cache.rule() {
-        Policy::Lru if entry.used > entry.since => {
+        Policy::Lru if last_use(entry) > entry.since => {
             let mut hits = picture.recent.iter().filter(|it| it.key == key && it.outcome == Some(Outcome::Hit));
             let before = hits.nth(1).map_or(0, |it| it.began + picture.world.settings().to_cache()).max(entry.since);
             let others = list.entries.iter().skip(1).filter_map(|it| node.entry(it.key));
-            Some((others.filter(|other| other.used > before).count(), progress(entry.used)))
+            Some((others.filter(|other| last_use(other) > before).count(), progress(last_use(entry))))
         }
         Policy::Lru | Policy::Fifo | Policy::Sieve if entry.origin == Origin::Load => {
             Some((list.entries.len(), progress(entry.since)))
@@ -133,8 +134,14 @@ fn is_hit(picture: &Picture, node: &Node, key: KeyId) -> bool {
         .any(|it| it.request.key == key && it.request.outcome == Some(Outcome::Hit) && asks_node(it.request))
 }
 
-fn alarm(node: &Node, key: KeyId) -> Option<Token> {
-    node.entry(key)?.stale.map(|_| Token::Red).or(node.is_dirty(key).then_some(WRITE))
+fn alarm(picture: &Picture, node: &Node, key: KeyId) -> Option<Token> {
+    if picture.world.stale_since(node.entry(key)?).is_some() {
+        Some(Token::Red)
+    } else if node.is_dirty(key) {
+        Some(WRITE)
+    } else {
+        None
+    }
 }
 
 fn draw_product(
@@ -146,7 +153,7 @@ fn draw_product(
     disc: Area,
     plate: Option<Plate>,
 ) {
-    let (middle, radius, alarm) = (disc.middle(), disc.w / 2.0, alarm(node, key));
+    let (middle, radius, alarm) = (disc.middle(), disc.w / 2.0, alarm(picture, node, key));
     sketch.circle(middle, radius, Style::filled(Token::Card));
     if let Some(colour) = alarm.or(is_hit(picture, node, key).then_some(pieces::HIT)) {
         sketch.circle(middle, radius / IN_CELL, Style::filled(tint(colour)));
@@ -201,7 +208,7 @@ fn draw_mark(sketch: &mut Sketch, mark: Mark, most: u32, is_numbered: bool, disc
 fn draw_dots(sketch: &mut Sketch, picture: &Picture, node: &Node, Section { list, cells, .. }: &Section) {
     let radius = cells.first().map_or(0.0, |cell| IN_CELL * cell.shorter_side() / 2.0);
     let colour_at = |index: usize| match list.entries.get(index) {
-        Some(it) if !list.ghost => alarm(node, it.key).unwrap_or(picture.world.naming.colour(it.key)),
+        Some(it) if !list.ghost => alarm(picture, node, it.key).unwrap_or(picture.world.naming.colour(it.key)),
         _ => Token::Line,
     };
     let colours = Vec::from_iter((0..cells.len()).map(colour_at));

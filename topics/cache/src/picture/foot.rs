@@ -44,7 +44,7 @@ fn bar(sketch: &mut Sketch, row: Area, style: Style) {
 fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
     let [ratio_name, loads_name] = [RATIO_WIDTH, NAME_WIDTH].map(|width| Track::fixed(width * sketch.em));
     let [left, all, right] = area.columns(0.0, [ratio_name, Track::rest(), loads_name]);
-    let (stats, asked) = (&world.stats, world.through_cache());
+    let (stats, asked) = (world.stats(), world.through_cache());
     bar(sketch, all, Style::filled(Token::Wash));
     sketch.label(Text::name(&count(stats.db_reads, "load")).small().ink(MISS), Place::right_in(right));
     // Reads that find the cache down are neither hits nor misses.
@@ -130,7 +130,7 @@ fn draw_write_steps(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: 
 
 /// The measured average times of a hit and of a miss, to one scale.
 fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
-    let (stats, is_cached) = (&world.stats, !world.nodes.is_empty());
+    let (stats, is_cached) = (world.stats(), !world.nodes.is_empty());
     let (names, bars) = area.split_left(NAME_WIDTH * sketch.em);
     let hop = if is_cached { world.settings().cache_round_trip.micros() } else { 0 };
     let miss =
@@ -175,7 +175,7 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
 }
 
 fn draw_history(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
-    let (samples, interval) = (&world.stats.samples, world.setup.sample);
+    let (samples, interval) = (&world.stats().samples, world.setup.sample);
     let latest = samples.from(samples.len().saturating_sub(MOST_SAMPLES));
     let per_second = SECOND as f64 / interval as f64;
     let values = Vec::from_iter(latest.map(|it| (it.at.saturating_sub(interval), f64::from(it.queries) * per_second)));

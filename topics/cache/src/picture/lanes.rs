@@ -205,7 +205,7 @@ impl Lanes<'_> {
     fn draw_request(&self, sketch: &mut Sketch, request: &Request, is_detailed: bool) {
         let wait =
             self.scale.during(request.began, request.ended.unwrap_or(self.at), self.row(Party::Client(request.client)));
-        let colour = pieces::colour_of(request);
+        let colour = pieces::colour_of(self.world, request);
         sketch.hit_area(wait, subjects::request(request.id), &format!("request {}", request.id + 1));
         sketch.line(wait.left_middle(), wait.right_middle(), Style::line(colour, THICK));
         sketch.circle(wait.left_middle(), DOT_RADIUS * sketch.em, Style::filled(colour));
@@ -223,7 +223,7 @@ impl Lanes<'_> {
     fn draw_messages(&self, sketch: &mut Sketch) {
         let is_about_key =
             |it: &Message| it.key == self.key || it.batch.iter().any(|all| all.iter().any(|one| one.0 == self.key));
-        let all = self.world.messages.iter().map(|it| &**it);
+        let all = self.world.messages().iter().map(|it| &**it);
         let messages = Vec::from_iter(all.filter(|it| is_about_key(it) && self.scale.shows(it.sent)));
         for (index, message) in messages.iter().enumerate() {
             let request = message.request.and_then(|id| self.world.request(id));
@@ -242,7 +242,11 @@ impl Lanes<'_> {
                 if message.kind == Kind::Miss && message.token != 0 {
                     self.draw_lease(sketch, message, &messages);
                 }
-                self.draw_arrow(sketch, message, request.map_or(WRITE, pieces::colour_of));
+                self.draw_arrow(
+                    sketch,
+                    message,
+                    request.map_or(WRITE, |request| pieces::colour_of(self.world, request)),
+                );
             }
         }
     }

@@ -67,7 +67,7 @@ pub fn note(world: &World, key: KeyId) -> Option<String> {
 /// Whose price the cache has refused, because a write had cancelled the lease.
 fn refusal(world: &World, key: KeyId) -> Option<String> {
     let mut latest = world.requests.iter().rev().take(MOST_SHOWN);
-    let read = latest.find(|it| it.key == key && it.void && !it.open()).filter(|_| world.stats.refused_sets > 0)?;
+    let read = latest.find(|it| it.key == key && it.void && !it.open()).filter(|_| world.stats().refused_sets > 0)?;
     Some(format!(
         "{}’s lease was cancelled, so the cache refused the old {}.",
         world.naming.client(read.client),

@@ -27,6 +27,7 @@ mod ways;
 
 use crate::model::Bloom;
 use crate::steady_state::SteadyState;
+use crate::subjects::SubjectKind;
 use crate::types::{ClientId, KeyId, Message, OpKind, Request};
 use crate::world::World;
 use draw::scene::{Picks, Scene, Subject};
@@ -110,8 +111,8 @@ impl Drawing for World {
 
     fn still_until(&self, at: Micros) -> Micros {
         let moves = self.settings().compares_writes
-            || self.messages.iter().rev().any(|it| at <= it.arrives + GLIDE)
-            || self.entry_changes.last().is_some_and(|it| at <= it.at + GLIDE)
+            || self.messages().iter().rev().any(|it| at <= it.arrives + GLIDE)
+            || self.entry_changes().last().is_some_and(|it| at <= it.at + GLIDE)
             || !self.db.serving.is_empty()
             || !self.settings().ttl.is_zero() && self.nodes.iter().any(|node| node.held > 0)
             || self.clients.iter().any(|client| client.paused.is_some());
@@ -136,7 +137,7 @@ fn shop_scene(world: &World, at: Micros, view: &View) -> Scene {
 
     let dots = shelved.iter().filter(|it| pieces::is_dot(it.cell));
     let at = Vec::from_iter(dots.map(|it| (it.cell.middle().x, it.cell.middle().y, it.key + 1)));
-    Scene { picks: (!at.is_empty()).then(|| Rc::new(Picks { kind: "key", at })), ..sketch.finish() }
+    Scene { picks: (!at.is_empty()).then(|| Rc::new(Picks { kind: SubjectKind::Key.key(), at })), ..sketch.finish() }
 }
 
 /// What all parts of one frame share.
@@ -180,7 +181,7 @@ impl<'a> Picture<'a> {
         let drawn = if hides_workload { &own } else { &recent };
         for request in lit.into_iter().chain(drawn.iter().copied()) {
             if trips.iter().all(|trip| trip.request.client != request.client) {
-                let since = world.messages.iter().rev().take_while(|it| it.sent >= request.began);
+                let since = world.messages().iter().rev().take_while(|it| it.sent >= request.began);
                 let messages = since.filter(|it| it.request == Some(request.id)).map(|it| &**it).collect();
                 trips.push(Trip { request, messages });
             }
@@ -212,7 +213,7 @@ impl<'a> Picture<'a> {
 
     /// How many of the user's requests have ended at the same client, and in the same way, as this one.
     fn answered_like(&self, request: &Request) -> usize {
-        let result = |it: &Request| (it.client, it.outcome, it.stale);
+        let result = |it: &Request| (it.client, it.outcome, self.world.is_stale(it));
         self.own.iter().filter(|it| !it.open() && result(it) == result(request)).count()
     }
 
@@ -234,7 +235,7 @@ impl<'a> Picture<'a> {
 
     /// Whether a scan has put this product on the shelf, and nobody has read it since.
     fn is_from_scan(&self, key: KeyId) -> bool {
-        self.world.entry(key).is_some_and(|entry| entry.hits == 0)
+        self.world.entry(key).is_some_and(|entry| self.world.usage(entry).hits == 0)
             && self.recent.iter().find(|it| it.key == key).is_some_and(|it| it.scan)
     }
 
@@ -249,9 +250,9 @@ impl<'a> Picture<'a> {
 
 fn request_of(world: &World, subject: Subject) -> Option<&Request> {
     let id = subject.id.checked_sub(1)?;
-    match subject.kind {
-        "request" => world.request(id),
-        "message" => world.request(world.message(id)?.request?),
+    match SubjectKind::of(subject)? {
+        SubjectKind::Request => world.request(id),
+        SubjectKind::Message => world.request(world.message(id)?.request?),
         _ => None,
     }
 }
@@ -259,9 +260,9 @@ fn request_of(world: &World, subject: Subject) -> Option<&Request> {
 /// The key that a key, a request or a message is about.
 pub fn key_of(world: &World, subject: Subject) -> Option<KeyId> {
     let id = subject.id.checked_sub(1)?;
-    match subject.kind {
-        "key" => (id < world.all_keys()).then_some(id),
-        "message" => world.message(id).map(|message| message.key),
+    match SubjectKind::of(subject)? {
+        SubjectKind::Key => (id < world.all_keys()).then_some(id),
+        SubjectKind::Message => world.message(id).map(|message| message.key),
         _ => request_of(world, subject).map(|request| request.key),
     }
 }

@@ -27,7 +27,7 @@ type Note = (String, Option<Point>);
 /// Joins a product on the shelf to its row in the database. Returns the bottom of the sign “≠” on that line.
 pub fn draw_mismatch(sketch: &mut Sketch, picture: &Picture, shelved: Shelved, row: Area) -> Point {
     let lane = picture.layout.mismatch;
-    let is_stale = picture.world.entry(shelved.key).is_some_and(|entry| entry.stale.is_some());
+    let is_stale = picture.world.entry(shelved.key).is_some_and(|entry| picture.world.stale_since(entry).is_some());
     let style = Style::line(if is_stale { Token::Red } else { pieces::WRITE }, MEDIUM);
     let foot = Point::new(shelved.cell.middle().x, lane.y);
     // Along the free part of the plank, the line keeps clear of the ways to the shelf.
@@ -73,40 +73,63 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, shelved: &[Shelved], mismatc
     });
     let prices =
         mismatch.map(|(key, sign)| (two_prices(world, key), if is_on_top { product(key) } else { Some(sign) }));
-    let foremost = match picture.own[..] {
-        [] => action_note::fault(picture).map(|words| (words, None)).or(chosen),
-        [_] if picture.has(Extra::Way) && chosen.is_some() => chosen,
-        [request] => {
-            let prices = prices.clone().filter(|_| mismatch.is_some_and(|(key, _)| key == request.key));
-            Some(own_request(world, request, prices.or(chosen)))
-        }
-        [latest, ..] => {
-            let stampede = stampede(picture, latest.key)
-                .filter(|_| !picture.hides_workload && picture.own.iter().all(|it| it.open()));
-            stampede.or_else(|| action_note::burst(world, &picture.own)).map(|words| (words, None))
-        }
-    };
-    let (words, target) = match (foremost, trouble(picture), prices) {
-        (Some(note), ..) => note,
-        (_, Some(words), _) => (words, None),
-        _ if is_over(picture) => (totals(world), None),
-        (_, _, Some(note)) => note,
-        _ => match picture.trips.first().map(|trip| trip.request) {
-            None => return,
-            Some(_) if world.nodes.is_empty() && world.settings().rate > 0 => {
-                ("Every request goes to the database.".into(), None)
-            }
-            Some(_) if !picture.is_calm() => (summary(picture, shelved), on_shelf(picture, shelved)),
-            Some(_) if world.dirty() > 0 => (unsaved(world), None),
-            Some(latest) => {
-                (eviction(world, world.cache_for(latest), latest.began).unwrap_or_else(|| story(world, latest)), None)
-            }
-        },
-    };
+    // The notes by priority: the first that applies is shown.
+    let note = on_own_action(picture, chosen, prices.as_ref(), mismatch.map(|(key, _)| key))
+        .or_else(|| trouble(picture).map(without_line))
+        .or_else(|| on_end_of_workload(picture))
+        .or(prices)
+        .or_else(|| on_latest_trip(picture, shelved));
+    let Some((words, target)) = note else { return };
     match target {
         Some(target) => sketch.note(layout.note, Text::note(&words), target),
         None => sketch.label(Text::note(&words), Place::left_in(layout.note)),
     }
+}
+
+fn without_line(words: String) -> Note {
+    (words, None)
+}
+
+/// The note about what the user has just done, or else the one that a step has `chosen`. `prices` is the note about the
+/// key `outdated`.
+fn on_own_action(
+    picture: &Picture,
+    chosen: Option<Note>,
+    prices: Option<&Note>,
+    outdated: Option<KeyId>,
+) -> Option<Note> {
+    match picture.own[..] {
+        [] => action_note::fault(picture).map(without_line).or(chosen),
+        [_] if picture.has(Extra::Way) && chosen.is_some() => chosen,
+        [request] => {
+            let state = if outdated == Some(request.key) { prices.cloned() } else { chosen };
+            Some(own_request(picture.world, request, state))
+        }
+        [latest, ..] => {
+            let is_crowd_waiting = !picture.hides_workload && picture.own.iter().all(|it| it.open());
+            let stampede = if is_crowd_waiting { stampede(picture, latest.key) } else { None };
+            stampede.or_else(|| action_note::burst(picture.world, &picture.own)).map(without_line)
+        }
+    }
+}
+
+fn on_end_of_workload(picture: &Picture) -> Option<Note> {
+    if is_over(picture) { Some(without_line(totals(picture.world))) } else { None }
+}
+
+fn on_latest_trip(picture: &Picture, shelved: &[Shelved]) -> Option<Note> {
+    let world = picture.world;
+    let latest = picture.trips.first()?.request;
+    let words = if world.nodes.is_empty() && world.settings().rate > 0 {
+        "Every request goes to the database.".into()
+    } else if !picture.is_calm() {
+        return Some((summary(picture, shelved), on_shelf(picture, shelved)));
+    } else if world.dirty() > 0 {
+        unsaved(world)
+    } else {
+        eviction(world, world.cache_for(latest), latest.began).unwrap_or_else(|| story(world, latest))
+    };
+    Some(without_line(words))
 }
 
 /// The progress of the user's request. Once it has ended: its result, and then `state` or what else has come of it.
@@ -122,14 +145,14 @@ fn consequence(world: &World, request: &Request) -> Option<String> {
     let (key, naming) = (request.key, &world.naming);
     if request.kind == OpKind::Write {
         let cached = match world.entry(key) {
-            Some(entry) if entry.stale.is_some() => "but its entry is stale",
+            Some(entry) if world.stale_since(entry).is_some() => "but its entry is stale",
             Some(_) => "in the cache too",
             None => "and is not cached",
         };
-        let value = naming.value(key, world.row(key).newest);
+        let value = naming.value(key, world.history(key).newest);
         Some(format!("{} {} {value} now, {cached}.", naming.brief_key_head(key), naming.value_verb()))
-    } else if request.stale {
-        Some(lost_writes(world)).filter(|_| world.row(key).newest < request.newest)
+    } else if world.is_stale(request) {
+        Some(lost_writes(world)).filter(|_| world.history(key).newest < world.freshness(request).newest)
     } else {
         // Under a workload, another request may have caused the eviction.
         eviction(world, world.cache_for(request), request.began).filter(|_| world.settings().rate == 0)
@@ -139,7 +162,9 @@ fn consequence(world: &World, request: &Request) -> Option<String> {
 fn unsaved(world: &World) -> String {
     let naming = &world.naming;
     let mut dirty = world.nodes.iter().flat_map(|node| &node.dirty);
-    let what = match dirty.find_map(|it| Some((it, world.entry(it.key).filter(|entry| entry.stale.is_some())?))) {
+    let what = match dirty
+        .find_map(|it| Some((it, world.entry(it.key).filter(|entry| world.stale_since(entry).is_some())?)))
+    {
         Some((dirty, entry)) => {
             let [new, old] = [dirty.version, entry.version].map(|version| naming.value(dirty.key, version));
             format!("{new} for {}, and a slow read has put {old} back", naming.brief_key(dirty.key))
@@ -152,7 +177,7 @@ fn unsaved(world: &World) -> String {
 fn lost_writes(world: &World) -> String {
     let crashes: u32 = world.nodes.iter().map(|node| node.life).sum();
     let cause = if crashes > 1 { "Crashes" } else { "The crash" };
-    format!("{cause} took {} that the database never got.", count(world.stats.lost, "write"))
+    format!("{cause} took {} that the database never got.", count(world.stats().lost, "write"))
 }
 
 /// Whether the workload has ended, and its requests were the last.
@@ -165,7 +190,7 @@ fn is_over(Picture { world, at, recent, .. }: &Picture) -> bool {
 }
 
 fn totals(world: &World) -> String {
-    let stats = &world.stats;
+    let stats = world.stats();
     let cost = if stats.lost > 0 {
         format!("The crash lost {}", count(stats.lost, "write"))
     } else if world.failed_requests() > 0 && stats.turned_away > 0 && world.db.since == 0 {
@@ -233,7 +258,7 @@ fn chosen(sketch: &Sketch, picture: &Picture, shelved: &[Shelved]) -> Option<(St
 /// The latest eviction, or else the next one. `caption` is the height of the words above the products.
 fn victim(Picture { world, layout, own, .. }: &Picture, shelved: &[Shelved], caption: f32) -> Option<(String, Point)> {
     let node = world.node(0)?;
-    if let Some(gone) = node.victims.back().filter(|it| node.entry(it.key).is_none()) {
+    if let Some(gone) = world.tally(node).victims.back().filter(|it| node.entry(it.key).is_none()) {
         let hand = node.cache.lists().first()?.hand.and_then(|index| shelved.get(index));
         let Some(next) = hand else {
             let words = if own.first().is_some_and(|it| it.began > gone.at) {
@@ -256,7 +281,7 @@ fn victim(Picture { world, layout, own, .. }: &Picture, shelved: &[Shelved], cap
 
 /// The note about many reads that wait for one key.
 pub fn stampede(Picture { world, recent, .. }: &Picture, key: KeyId) -> Option<String> {
-    let loads = usize::from(world.row(key).loads);
+    let loads = usize::from(world.history(key).loads);
     let wanting = recent.iter().filter(|it| it.key == key && it.open() && it.kind == OpKind::Read).count();
     let sharing = reads_sharing_a_load(world, key);
     Some(
@@ -290,9 +315,9 @@ fn trouble(picture: &Picture) -> Option<String> {
         "The database is down. Only the cache can answer.".into()
     } else if !world.db.up {
         "The database is down, and no cache can answer.".into()
-    } else if world.stats.lost > 0 && is_node_down {
+    } else if world.stats().lost > 0 && is_node_down {
         lost_writes(world)
-    } else if is_node_down && world.stats.taken > 0 {
+    } else if is_node_down && world.stats().taken > 0 {
         "A cache node is down. It lost no write, as none was waiting for a flush.".into()
     } else if is_node_down {
         "A cache node is down, so its reads go to the database.".into()
@@ -329,7 +354,7 @@ fn two_prices(world: &World, key: KeyId) -> String {
     let head = world.naming.brief_key_head(key);
     let is = world.naming.value_verb();
     let flying = world.nodes.iter().find_map(|node| node.dirty(key)?.flying);
-    match entry.stale {
+    match world.stale_since(entry) {
         Some(_) if world.settings().is_local() => {
             let owner = world.naming.client_within(world.home(key).unwrap_or(0), NOTE_LETTERS);
             format!("{head} {is} {stored} now, but {owner}’s server still has {cached}.")
@@ -356,7 +381,7 @@ fn two_prices(world: &World, key: KeyId) -> String {
 }
 
 fn summary(picture: &Picture, shelved: &[Shelved]) -> String {
-    let (world, stats) = (picture.world, &picture.world.stats);
+    let (world, stats) = (picture.world, picture.world.stats());
     let noun = world.naming.key_noun();
     let shows_scan = shelved.iter().any(|it| !pieces::is_dot(it.cell) && picture.is_from_scan(it.key));
     if world.setup.bloom.is_some() {
@@ -378,7 +403,7 @@ fn summary(picture: &Picture, shelved: &[Shelved]) -> String {
 
 /// Why a product has left since this moment, from this node’s shelf.
 fn eviction(world: &World, node: Option<NodeId>, since: Micros) -> Option<String> {
-    let victim = world.node(node?)?.victims.back().filter(|it| it.at > since)?;
+    let victim = world.tally(world.node(node?)?).victims.back().filter(|it| it.at > since)?;
     let why = match victim.why {
         EvictionReason::Oldest { .. } => "it came first",
         EvictionReason::Newest { .. } => "it came last",

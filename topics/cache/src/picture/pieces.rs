@@ -19,9 +19,9 @@ const SMALLEST_SHAPE_PX: f32 = 9.0;
 /// A product's size, as a share of the diameter of the ring around it.
 pub const IN_RING: f32 = 0.62;
 
-pub fn colour_of(request: &Request) -> Token {
+pub fn colour_of(world: &World, request: &Request) -> Token {
     match request.outcome {
-        _ if request.stale => Token::Red,
+        _ if world.is_stale(request) => Token::Red,
         Some(Outcome::Failed) => Token::Red,
         _ if request.kind == OpKind::Write => WRITE,
         Some(Outcome::Hit) => HIT,

@@ -28,7 +28,7 @@ pub fn latest_errand<'a>(picture: &Picture<'a>) -> Option<&'a Message> {
     let is_shown =
         |id| picture.trips.iter().any(|it| it.request.id == id) || world.request(id).is_some_and(|it| it.open());
     let mut errands =
-        world.messages.iter().rev().map(|it| &**it).filter(|it| it.to == Sender::Db && !picture.is_background(it));
+        world.messages().iter().rev().map(|it| &**it).filter(|it| it.to == Sender::Db && !picture.is_background(it));
     let keeps_write = picture.has(Extra::Write);
     let latest = errands.next().filter(|it| keeps_write && it.kind == Kind::Write || it.request.is_none_or(is_shown));
     latest.or_else(|| errands.find(|it| it.request.is_some_and(is_shown)))

@@ -50,7 +50,7 @@ fn draw_server(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area,
     let Picture { world, at, .. } = picture;
     let Some((node, client)) = world.node(id).zip(world.clients.get(usize::from(id))) else { return };
     let em = sketch.em;
-    let is_stale = node.entries.iter().flatten().any(|entry| entry.stale.is_some());
+    let is_stale = node.entries.iter().flatten().any(|entry| world.stale_since(entry).is_some());
     sketch.rect(
         area,
         CARD_CORNER * em,
@@ -81,9 +81,9 @@ fn draw_server(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area,
 
     let request = picture.trip_of(id).map(|trip| trip.request).filter(|it| !picture.is_earlier(it));
     if let Some(hit) = request.filter(|it| it.outcome == Some(Outcome::Hit) && !is_phone) {
-        let colour = pieces::colour_of(hit);
+        let colour = pieces::colour_of(world, hit);
         sketch.arrow(lookup.point(0.9, 0.6), lookup.point(0.0, 0.6), Style::line(colour, THICK));
-        let word = Text::name(if hit.stale { "stale" } else { "hit" }).small().ink(colour);
+        let word = Text::name(if world.is_stale(hit) { "stale" } else { "hit" }).small().ink(colour);
         sketch.label(word.optional(), Place::inside(lookup.row(0, 2)));
     }
 }

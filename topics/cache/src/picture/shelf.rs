@@ -59,8 +59,8 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
     let Picture { world, layout, .. } = picture;
     let settings = world.settings();
     if world.nodes.len() > 1 {
-        let all: u64 = world.nodes.iter().map(|node| node.hits + node.misses).sum();
-        let share = whole_percent((node.hits + node.misses) as f64 / all.max(1) as f64);
+        let all: u64 = world.nodes.iter().map(|node| world.tally(node).hits + world.tally(node).misses).sum();
+        let share = whole_percent((world.tally(node).hits + world.tally(node).misses) as f64 / all.max(1) as f64);
         let of = |base: &str| [&share, " of ", base].concat();
         let reads = match all {
             0 => Text::soft(""),
@@ -241,7 +241,10 @@ fn draw_dial(sketch: &mut Sketch, node: &Node, list: &PolicyList, places: usize,
 
 /// The latest evicted product falls off the shelf's end, beside the last product's cell.
 fn draw_evicted(sketch: &mut Sketch, picture: &Picture, node: &Node, last: Option<Area>) {
-    let Some(victim) = node.victims.back().filter(|it| node.up && node.entry(it.key).is_none()) else { return };
+    let latest = picture.world.tally(node).victims.back();
+    let Some(victim) = latest.filter(|it| node.up && node.entry(it.key).is_none()) else {
+        return;
+    };
     let [air, name] = picture.layout.drop.rows(0.0, [Track::rest(), sketch.lines(1)]);
     let air = match last.filter(|cell| picture.has(Extra::Order) && cell.h < air.h / 2.0) {
         Some(cell) => air.bottom_part(cell.h.max(LOWEST_FALL * sketch.em).min(air.h)),

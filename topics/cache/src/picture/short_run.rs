@@ -33,7 +33,7 @@ impl Shortfall {
         let settings = world.settings();
         let length = settings.workload_length();
         let can_grow = settings.rate > 0 && length == settings.duration.micros();
-        let emptied = world.entry_changes.last().filter(|it| it.what == EntryState::Emptied).map(|it| it.at);
+        let emptied = world.entry_changes().last().filter(|it| it.what == EntryState::Emptied).map(|it| it.at);
         let fault = world.nodes.iter().map(|node| node.since).chain(emptied).fold(world.db.since, Micros::max);
         let log_lag =
             if settings.write_strategy() == WriteStrategy::ChangeLog { settings.change_log_lag.micros() } else { 0 };

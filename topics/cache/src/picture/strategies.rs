@@ -141,7 +141,7 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
 
 fn draw_panel(sketch: &mut Sketch, run: &World, name: &str, writer: ClientId, panel: Area, scale: TimeScale) {
     let who = run.naming.client_within(writer, NOTE_LETTERS);
-    let frame = match run.stats.lost {
+    let frame = match run.stats().lost {
         0 => Style::filled(GROUND).outlined(Token::Line, THIN),
         _ => Style::filled(LOSS_GROUND).outlined(faded(Token::Red), THIN),
     };
@@ -183,15 +183,15 @@ fn draw_panel(sketch: &mut Sketch, run: &World, name: &str, writer: ClientId, pa
         shows_messages: true,
     }
     .draw(sketch);
-    if let Some(node) = run.node(0).filter(|node| !node.up && (!is_sparse || run.stats.lost > 0)) {
+    if let Some(node) = run.node(0).filter(|node| !node.up && (!is_sparse || run.stats().lost > 0)) {
         const POINTS: u32 = 16;
         let middle = scale.point(node.since, cache);
         let corner =
             |index: u32| middle.on_circle(cache.h * [0.55, 0.3][index as usize % 2], index as f32 / POINTS as f32);
         sketch.path(&Path::through((0..POINTS).map(corner)).close(), Style::filled(Token::Red));
     }
-    if run.row(MUG).acked > run.row(MUG).version && !is_sparse {
-        let verb = if run.stats.lost > 0 { "never comes" } else { "is not done" };
+    if run.history(MUG).acked > run.row(MUG).version && !is_sparse {
+        let verb = if run.stats().lost > 0 { "never comes" } else { "is not done" };
         let words = Text::note(&format!("{who} has an ok, but the flush {verb}.")).or(&format!("The flush {verb}."));
         sketch.label(words.optional(), Place::right_in(title.right_part(0.75 * title.w)));
     }
@@ -201,7 +201,7 @@ fn draw_panel(sketch: &mut Sketch, run: &World, name: &str, writer: ClientId, pa
 fn draw_result(sketch: &mut Sketch, run: &World, area: Area) {
     let [drum, caption] = area.rows(0.0, [Track::rest().at_most(1.2 * area.w), sketch.lines(1)]);
     let version = run.row(MUG).version;
-    let is_lost = run.stats.lost > 0;
+    let is_lost = run.stats().lost > 0;
     sketch.database(drum, if is_lost { Look::Tinted(Token::Red) } else { Look::Plain }, "");
     let inside = drum.bottom_part(0.66 * drum.h).split_bottom(0.08 * drum.h).0;
     let (shape, price) = inside.split_bottom(BAND_HEIGHT * sketch.em);
@@ -212,7 +212,7 @@ fn draw_result(sketch: &mut Sketch, run: &World, area: Area) {
 
 fn verdict(run: &World) -> Text {
     match run.row(MUG).version {
-        _ if run.stats.lost > 0 => {
+        _ if run.stats().lost > 0 => {
             Text::name(&[&run.naming.value(MUG, 1), " is lost"].concat()).or("lost").ink(Token::Red)
         }
         0 => Text::new(""),

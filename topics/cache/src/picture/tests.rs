@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::settings::{Action, Eviction, Setting, Settings};
+use crate::subjects::SubjectKind;
 use crate::subjects::{DB, client, key, node};
 use crate::world::World;
 use crate::*;
@@ -232,7 +233,7 @@ fn many_entries_are_dots_that_can_be_picked() {
     let picks = scene.picks.clone().expect("picks");
     assert_eq!(picks.at.len() as u32, world.nodes[0].held, "one for each entry");
     let (x, y, id) = picks.at[17];
-    assert_eq!(scene.pick(x, y, 3.0), Some(Subject { kind: "key", id }));
+    assert_eq!(scene.pick(x, y, 3.0), Some(SubjectKind::Key.subject(id)));
 }
 
 /// A client pauses while its key is written, and then stores the old value. Both the main picture and the timeline must
@@ -244,7 +245,7 @@ fn a_stale_set_is_seen() {
     let view = View::sized(1_000.0, 600.0);
     for (until, stale) in [(70, false), (130, true)] {
         let world = world(&settings, &acts, until);
-        assert_eq!(world.entry(4).is_some_and(|entry| entry.stale.is_some()), stale);
+        assert_eq!(world.entry(4).is_some_and(|entry| world.stale_since(entry).is_some()), stale);
         let stage = world.scene(world.now, &view, &mut ());
         assert_eq!(says(&stage, "an earlier load then stored $20"), stale, "the stage at {until} ms");
         let strip = timeline::KeyTimeline.draw(&world, world.now, &view).expect("always");
@@ -365,7 +366,7 @@ fn the_three_lanes_lose_a_write_exactly_when_the_run_does() {
     for (crash, lost) in [("2", 0), ("33", 1), ("40", 0)] {
         let settings = [("lanes", "on"), ("rate", "0"), ("write", "back"), ("flush", "30"), ("crash", crash)];
         let world = world(&settings, &[(5, Action::Write(1, 1))], 66);
-        assert_eq!(world.stats.lost, lost);
+        assert_eq!(world.stats().lost, lost);
         assert_eq!(says(&world.scene(world.now, &desk(), &mut ()), "$9 is lost"), lost == 1, "{crash}");
         assert_no_faults(faults(&world, crash));
         let scale = strategies::scale(&Sketch::new(&desk()), &world);

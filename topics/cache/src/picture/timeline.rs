@@ -25,7 +25,7 @@ pub struct KeyTimeline;
 impl Diagram<World> for KeyTimeline {
     fn draw(&self, world: &World, at: Micros, view: &View) -> Option<Scene> {
         let asked = [view.focus, view.follow].into_iter().flatten().find_map(|subject| key_of(world, subject));
-        let key = asked.or_else(|| Some(world.request(world.own?)?.key)).unwrap_or(0);
+        let key = asked.or_else(|| Some(world.request(world.own_request()?)?.key)).unwrap_or(0);
         let mut sketch = Sketch::new(view);
         match view.gutters {
             Some(gutters) => draw_strip(&mut sketch, world, key, at, gutters, view.end),
@@ -130,7 +130,7 @@ fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view
     draw_icons(sketch, world, key, shelf, drum);
 
     let miss = world.settings().miss_time();
-    let last = at.min(world.messages.back().map_or(0, |it| it.arrives) + LONGEST_WINDOW * miss / 2);
+    let last = at.min(world.messages().back().map_or(0, |it| it.arrives) + LONGEST_WINDOW * miss / 2);
     let to = (last + miss / 2).max(SHORTEST_WINDOW * miss);
     let scale = TimeScale { plot, from: to.saturating_sub(LONGEST_WINDOW * miss), to };
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));

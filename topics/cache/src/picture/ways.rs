@@ -145,7 +145,7 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
     let (Picture { world, at, .. }, request) = (picture, trip.request);
     let (first, last) = (lane(feet, heads, 0.0), lane(feet, heads, 1.0));
     let back = [last[3], last[2], last[1], last[0]];
-    let colour = if picture.is_earlier(request) { Token::Line } else { pieces::colour_of(request) };
+    let colour = if picture.is_earlier(request) { Token::Line } else { pieces::colour_of(world, request) };
     let style = Style::line(colour, if feet.w < sketch.em { MEDIUM } else { THICK });
     let ask = trip.latest(&[Kind::Get, Kind::Put]);
     let refusal = trip.latest(REFUSALS);
@@ -188,7 +188,7 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
         }
     }
     let word = match end.or(refusal).map(|it| it.kind) {
-        _ if request.stale => "stale",
+        _ if world.is_stale(request) => "stale",
         Some(Kind::Value) if request.outcome == Some(Outcome::Hit) => "hit",
         Some(Kind::Accepted) => "ok",
         Some(Kind::Set) => "store",
@@ -197,9 +197,11 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
         Some(Kind::Miss) if request.token != 0 => "lease",
         _ => "",
     };
-    let is_said_next_door = request.stale
+    let is_said_next_door = world.is_stale(request)
         && picture.own.len() < 2
-        && picture.trip_of(request.client + 1).is_some_and(|it| it.request.stale && !picture.is_earlier(it.request));
+        && picture
+            .trip_of(request.client + 1)
+            .is_some_and(|it| world.is_stale(it.request) && !picture.is_earlier(it.request));
     if !is_said_next_door && column.w >= LABELLED_WIDTH * sketch.em && world.setup.bloom.is_none() {
         let beside =
             Place::right_of(middle(last).right(THICK)).or(Place::right_of(Area::of_disc(middle(last), feet.w / 2.0)));

@@ -1,6 +1,6 @@
 //! The charts of a run: the hit ratio, the latency of reads, and the load of the database.
 
-use crate::types::Sample;
+use crate::observer::Sample;
 use crate::world::World;
 use draw::chart::{Axis, Chart, Plot, Series};
 use draw::scene::Token;
@@ -24,7 +24,7 @@ pub struct Stretch {
 
 /// Groups the run's samples into time intervals, each with enough reads for one chart point.
 pub fn stretches(world: &World) -> Vec<Stretch> {
-    let stats = &world.stats;
+    let stats = world.stats();
     let least = stats.samples.len().div_ceil(MAX_POINTS).max(1);
     let mut out: Vec<Stretch> = Vec::new();
     let (mut sum, mut joined, mut since, mut seen) = (Sample::default(), 0, 0, 0usize);
@@ -141,12 +141,12 @@ mod tests {
         assert_eq!(charts.iter().map(|it| it.key).collect::<Vec<_>>(), ["hits", "latency", "queries"]);
         // The last point of the hit-ratio curve is the hit ratio of all sampled reads, including failed ones.
         let (reads, hits) =
-            run.stats.samples.iter().fold((0, 0), |sum, it| (sum.0 + it.reads + it.failed, sum.1 + it.hits));
+            run.stats().samples.iter().fold((0, 0), |sum, it| (sum.0 + it.reads + it.failed, sum.1 + it.hits));
         let so_far = series(&charts, "hits")[1].points.last().expect("a point").1;
         assert!((so_far - f64::from(hits) * 100.0 / f64::from(reads)).abs() < 2.0, "{so_far} of {hits}/{reads}");
         // The 99th percentile is at least the mean, and no mean is above the slowest read.
         let latency = series(&charts, "latency");
-        let longest = run.stats.read_latency.iter().copied().max().unwrap_or(0);
+        let longest = run.stats().read_latency.iter().copied().max().unwrap_or(0);
         for (p99, mean) in latency[0].points.iter().zip(&latency[1].points) {
             assert!(p99.0 == mean.0 && p99.1 + 1e-9 >= mean.1 && p99.1 <= ms(f64::from(longest)), "{p99:?} {mean:?}");
         }
@@ -168,9 +168,9 @@ mod tests {
     #[test]
     fn failed_reads_are_not_counted_in_stretches() {
         let run = world(&[("rate", "2000"), ("queue", "2"), ("db", "60")], &[], 600);
-        assert!(run.stats.failed_reads > 50, "{} failed", run.stats.failed_reads);
-        let sum: u32 = run.stats.samples.iter().map(|it| it.reads).sum();
-        assert!(sum as usize <= run.stats.read_latency.len());
-        assert!(run.stats.read_latency.len() - sum as usize <= 60, "all but those since the last sample");
+        assert!(run.stats().failed_reads > 50, "{} failed", run.stats().failed_reads);
+        let sum: u32 = run.stats().samples.iter().map(|it| it.reads).sum();
+        assert!(sum as usize <= run.stats().read_latency.len());
+        assert!(run.stats().read_latency.len() - sum as usize <= 60, "all but those since the last sample");
     }
 }

@@ -4,12 +4,12 @@ pub mod charts;
 pub mod miss_ratios;
 mod ranking;
 
+use crate::observer::Invariant;
 use crate::settings::{CapacityUnit, KeyPattern, WriteStrategy};
 use crate::types::*;
 use crate::wording::{rate_decimals, rounded_time, share_readout, time_readout};
 use crate::world::World;
 use draw::chart::Chart;
-use explainer::report::Claim;
 use explainer::words::{count, entries, milliseconds_number, percent_number};
 use explainer::{Check, KeyResult, Readout, Readouts, grouped};
 use sim::cow_vec::CowVec;
@@ -22,23 +22,6 @@ const PERCENTILE_READS: usize = 10_000;
 const LONGEST_COUNTED_IDLE: Micros = 2 * SECOND;
 /// Fewer requests than this are no crowd.
 pub const CROWD: usize = 5;
-
-const CLAIMS: &[Claim] = &[
-    Claim::new(
-        "bounded",
-        "No entry stays stale for longer than the bound",
-        "An entry stayed stale for longer than the bound",
-    ),
-    Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost"),
-    Claim::new("capacity", "No cache holds more than its capacity", "A cache held more than its capacity"),
-    Claim::new("single", "No key is loaded more than once at a time", "A key was loaded several times at once"),
-    Claim::new(
-        "ryw",
-        "A client reads the value that it wrote, or a newer one (read your writes)",
-        "A client read an older value than it had written",
-    ),
-    Claim::new("fresh", "A read sees the latest acknowledged write", "A read missed an acknowledged write"),
-];
 
 /// Adds a readout, given its key, value, text, unit and label.
 type AddReadout<'a> = dyn FnMut(&'static str, Option<f64>, String, &'static str, String) + 'a;
@@ -70,7 +53,7 @@ impl Readouts for World {
         out.insert(stale, self.stale_share());
         let (mean, longest) = self.stale_ages().unzip();
         out.extend([time_readout("stale-age", mean, ""), time_readout("stale-longest", longest, "")]);
-        let stats = &self.stats;
+        let stats = self.stats();
         // Unlike `hits`, this share falls while the cache is down.
         let overall = (stats.reads > 0).then(|| stats.hits as f64 / stats.reads as f64);
         out.push(share_readout("hits-overall", overall, ""));
@@ -88,18 +71,18 @@ impl Readouts for World {
         if self.settings().is_steady {
             return Vec::new();
         }
-        let mut checks = self.watch.broken.checks(CLAIMS);
-        checks.retain(|check| check.key != "fresh" || self.settings().checks_freshness);
-        checks
+        let applicable =
+            Invariant::ALL.iter().filter(|it| **it != Invariant::Fresh || self.settings().checks_freshness);
+        applicable.map(|it| self.violations().check(*it)).collect()
     }
 
     fn pending_reason(&self, check: &Check) -> Option<String> {
-        match check.key {
-            "bounded" => match self.stale_entries().0 {
+        match Invariant::of(check)? {
+            Invariant::Bounded => match self.stale_entries().0 {
                 0 => None,
                 stale => Some(format!("The cache still has an old value in {}.", entries(stale))),
             },
-            "durable" => match self.dirty() as usize + self.orphans.len() {
+            Invariant::Durable => match self.dirty() as usize + self.orphans.len() {
                 0 => None,
                 unsaved => Some(format!("The database has yet to confirm {}.", count(unsaved, "acknowledged value"))),
             },
@@ -153,7 +136,7 @@ impl World {
     }
 
     fn stampede_label(&self) -> String {
-        if (self.stats.loads as usize) < CROWD {
+        if (self.stats().loads as usize) < CROWD {
             return String::new();
         }
         let cap = self.capped_rate().map_or(String::new(), |rate| [", simulated ", &rate].concat());
@@ -161,7 +144,7 @@ impl World {
     }
 
     fn add_hits(&self, add: &mut AddReadout) {
-        let (s, settings) = (&self.stats, self.settings());
+        let (s, settings) = (self.stats(), self.settings());
         let h = self.hit_ratio();
         let theory = match (settings.key_pattern, settings.capacity_unit) {
             // All keys are equally popular, so the hit ratio is the share of the keys that fit into the cache.
@@ -204,7 +187,7 @@ impl World {
     }
 
     fn add_scan_hits(&self, add: &mut AddReadout) {
-        let s = &self.stats;
+        let s = self.stats();
         let share = |hits: u64, all: u64| (all > 0).then(|| hits as f64 / all as f64);
         let scan = share(s.scan_hits, s.scan_reads);
         let others = share(s.hits - s.scan_hits, self.through_cache() - s.scan_reads);
@@ -241,7 +224,7 @@ impl World {
     }
 
     fn add_read_percentiles(&self, add: &mut AddReadout) {
-        let s = &self.stats;
+        let s = self.stats();
         let cached = !self.nodes.is_empty();
         let sorted = |list: &CowVec<u32>| quantile::sorted_latest(list, PERCENTILE_READS);
         let latencies = sorted(&s.read_latency);
@@ -273,13 +256,13 @@ impl World {
     }
 
     fn add_load_shares(&self, add: &mut AddReadout) {
-        let asked = self.nodes.iter().map(|node| node.hits + node.misses);
+        let asked = self.nodes.iter().map(|node| self.tally(node).hits + self.tally(node).misses);
         let (all, most) = asked.fold((0, 0), |(all, most): (u64, u64), n| (all + n, most.max(n)));
         let busiest = (all > 0).then(|| most as f64 * 100.0 / all as f64);
         add("busiest", busiest, one_decimal(busiest), "%", String::new());
         let answered = self.answered_reads();
         if !self.nodes.is_empty() {
-            let saved = (answered > 0).then(|| (1.0 - self.stats.db_reads as f64 / answered as f64) * 100.0);
+            let saved = (answered > 0).then(|| (1.0 - self.stats().db_reads as f64 / answered as f64) * 100.0);
             add("saved", saved, one_decimal(saved), "%", String::new());
             let missed = saved.map(|saved| 100.0 - saved);
             add("missed", missed, one_decimal(missed), "%", String::new());
@@ -287,7 +270,7 @@ impl World {
     }
 
     fn add_mean_write_time(&self, add: &mut AddReadout) {
-        let s = &self.stats;
+        let s = self.stats();
         let n = s.writes.saturating_sub(s.failed_writes);
         let label =
             if n == 0 { String::new() } else { format!("average latency of {}", count(n, "acknowledged write")) };
@@ -311,20 +294,20 @@ impl World {
 
     /// The number of finished reads that did not fail.
     pub fn answered_reads(&self) -> u64 {
-        self.stats.reads.saturating_sub(self.stats.failed_reads)
+        self.stats().reads.saturating_sub(self.stats().failed_reads)
     }
 
     pub(crate) fn failed_requests(&self) -> u64 {
-        self.stats.failed_reads + self.stats.failed_writes
+        self.stats().failed_reads + self.stats().failed_writes
     }
 
     fn stale_share(&self) -> Readout {
         let answered = self.answered_reads();
-        let share = (answered > 0).then(|| self.stats.stale as f64 / answered as f64);
+        let share = (answered > 0).then(|| self.stats().stale as f64 / answered as f64);
         let verb = if answered == 1 { "was" } else { "were" };
         let mut label = format!("of {}{} {verb} stale", count(answered, "answered read"), self.so_far());
-        if self.stats.failed_reads > 0 {
-            label += &format!("; {} more failed", grouped(self.stats.failed_reads as i64));
+        if self.stats().failed_reads > 0 {
+            label += &format!("; {} more failed", grouped(self.stats().failed_reads as i64));
         }
         if self.settings().is_short_for_ttl() {
             let ttl = rounded_time(self.settings().ttl.micros() as f64);
@@ -335,26 +318,26 @@ impl World {
 
     /// The mean and the longest time since the value of a stale read was replaced, in µs.
     fn stale_ages(&self) -> Option<(f64, f64)> {
-        let s = &self.stats;
+        let s = self.stats();
         (s.stale > 0).then(|| (s.stale_ages as f64 / s.stale as f64, s.longest_stale_age as f64))
     }
 
     /// The number of finished reads that asked the cache, including those that then failed in the database.
     pub fn through_cache(&self) -> u64 {
-        let s = &self.stats;
+        let s = self.stats();
         s.hits + s.misses + s.shared + s.early + s.failed_misses
     }
 
     /// The share of hits among the reads that asked the cache, from 0 to 1.
     pub fn hit_ratio(&self) -> Option<f64> {
         let all = self.through_cache();
-        (all > 0).then(|| self.stats.hits as f64 / all as f64)
+        (all > 0).then(|| self.stats().hits as f64 / all as f64)
     }
 
     /// The average time of successful reads, in ms.
     pub fn mean_read(&self) -> Option<f64> {
         let n = self.answered_reads();
-        (n > 0).then(|| self.stats.read_time as f64 / n as f64 / MS as f64)
+        (n > 0).then(|| self.stats().read_time as f64 / n as f64 / MS as f64)
     }
 
     /// The latency of a cache hit, and of a database read without queueing, in ms.
@@ -375,14 +358,14 @@ impl World {
     }
 
     fn add_database(&self, add: &mut AddReadout) {
-        let (s, settings) = (&self.stats, self.settings());
-        let active = self.messages.back().map_or(0, |it| it.arrives).max(settings.workload_length());
+        let (s, settings) = (self.stats(), self.settings());
+        let active = self.messages().back().map_or(0, |it| it.arrives).max(settings.workload_length());
         let is_long_idle = s.queries > 0 && self.db.serving.is_empty() && self.now > active + LONGEST_COUNTED_IDLE;
         let (until, period) =
             if is_long_idle { (active, "while requests came") } else { (self.now, "since the start") };
         let seconds = until as f64 / SECOND as f64;
         let per = (until > 0).then(|| s.queries as f64 / seconds);
-        let busy = self.db.utilisation(until);
+        let busy = self.utilisation(until);
         let takes = if s.queries > 0 {
             s.served as f64 / s.queries as f64 / MS as f64
         } else {
@@ -447,7 +430,7 @@ impl World {
     }
 
     fn add_staleness(&self, add: &mut AddReadout) {
-        let s = &self.stats;
+        let s = self.stats();
         let whole = |n: u64| (Some(n as f64), grouped(n as i64));
         let (value, text) = whole(s.stale);
         let noun = self.naming.value_noun();
@@ -506,7 +489,7 @@ impl World {
     /// A clause that says how long the stale entries can stay. Empty if there are none.
     fn remaining_staleness(&self) -> String {
         let entries = self.nodes.iter().flat_map(|node| node.entries.iter().flatten());
-        match entries.filter(|entry| entry.stale.is_some()).map(|entry| entry.expires).max() {
+        match entries.filter(|entry| self.stale_since(entry).is_some()).map(|entry| entry.expires).max() {
             None => String::new(),
             Some(None) => ", with no time to live".into(),
             Some(Some(last)) => format!(", for up to {} more", rounded_time(last.saturating_sub(self.now) as f64)),
@@ -516,13 +499,14 @@ impl World {
     /// The number of entries that are stale now, and the longest time for which any entry was stale, in µs.
     pub fn stale_entries(&self) -> (u64, Micros) {
         let entries = self.nodes.iter().flat_map(|node| node.entries.iter().flatten());
-        let stale = entries.filter_map(|entry| entry.stale);
-        stale
-            .fold((0, self.stats.disagreed), |(n, longest), since| (n + 1, longest.max(self.now.saturating_sub(since))))
+        let stale = entries.filter_map(|entry| self.stale_since(entry));
+        stale.fold((0, self.stats().disagreed), |(n, longest), since| {
+            (n + 1, longest.max(self.now.saturating_sub(since)))
+        })
     }
 
     /// The latest request that the reader started, if it is a read and has been answered.
     fn last_answer(&self) -> Option<&Request> {
-        self.request(self.own?).filter(|own| own.kind == OpKind::Read && own.ended.is_some())
+        self.request(self.own_request()?).filter(|own| own.kind == OpKind::Read && own.ended.is_some())
     }
 }

@@ -26,7 +26,7 @@ pub fn of(world: &World) -> Vec<Ranked> {
     if world.settings().is_steady {
         return STEADY_STATE.into();
     }
-    let stats = &world.stats;
+    let stats = world.stats();
     let urgent = [
         (LOST, stats.lost > 0),
         (FAILED, world.failed_requests() > 0),

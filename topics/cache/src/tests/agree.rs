@@ -105,7 +105,7 @@ fn the_picture_has_the_hit_ratio_of_the_figures() {
         let figure = &all.iter().find(|readout| readout.key == "hits").expect("a figure").text;
         let header = match world.through_cache() {
             0 => "no hit or miss yet".to_string(),
-            reads @ ..20 => format!("{} of {reads}", explainer::words::count(world.stats.hits, "hit")),
+            reads @ ..20 => format!("{} of {reads}", explainer::words::count(world.stats().hits, "hit")),
             reads => format!("{figure}% hits of {reads}"),
         };
         assert!(texts(&world, world.now).contains(&header), "{header} at {to} ms");
@@ -125,7 +125,7 @@ fn an_answer_that_waits_for_a_paused_client_is_said_to() {
 #[test]
 fn hits_and_others_are_told_apart() {
     let world = run("rate=400&keys=100&capacity=60&warm=5000&span=500");
-    let s = &world.stats;
+    let s = world.stats();
     assert_eq!(s.hit_latency.len() as u64, s.hits);
     assert_eq!((s.hit_latency.len() + s.miss_latency.len()) as u64, s.reads - s.failed_reads);
     assert_eq!(readout(&world, "p99-hits"), 2.0);
@@ -143,7 +143,7 @@ fn a_scan_and_what_it_does_to_others() {
         readout(&run(&format!("{more}&{rest}")), key)
     };
     let world = run("work=scan&rate=400&keys=200&capacity=20&warm=2000&span=500");
-    let s = &world.stats;
+    let s = world.stats();
     let scans = world.requests.iter().filter(|it| it.scan && it.kind == OpKind::Read).count() as u64;
     assert_eq!(s.scan_reads, scans);
     assert!(scans * 10 > s.reads * 4 && scans * 10 < s.reads * 6, "{scans} of {}", s.reads);

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::picture::tests::says;
+use crate::subjects::SubjectKind;
 use draw::scene::{Scene, Shape, Token};
 use explainer::{Explainer, Player, SettingRules, View};
 
@@ -54,7 +55,7 @@ fn the_workload_yields_to_a_request_and_then_returns() {
     let pressed = run.now();
     let [first, held, later] = [1, 40, 150].map(|ms| {
         let scene = frame(&mut *run, pressed + ms * MS);
-        Vec::from_iter(scene.hits().filter_map(|(_, hit)| hit.subject).filter(|it| it.kind == "request"))
+        Vec::from_iter(scene.hits().filter_map(|(_, hit)| hit.subject).filter(|it| SubjectKind::Request.includes(*it)))
     });
     assert!(first.len() == 1 && held == first && later.len() == 2, "{first:?} {held:?} {later:?}");
 }

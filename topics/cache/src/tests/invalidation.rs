@@ -39,7 +39,7 @@ fn a_local_copy_is_stale_until_a_delete_reaches_it() {
 
 #[test]
 fn each_server_loads_for_itself_even_with_leases() {
-    assert_eq!(run("rate=0&warm=0&place=local&flight=lease&clients=4&do=1ms:burst(20,1)").stats.db_reads, 4);
+    assert_eq!(run("rate=0&warm=0&place=local&flight=lease&clients=4&do=1ms:burst(20,1)").stats().db_reads, 4);
 }
 
 #[test]
@@ -66,6 +66,6 @@ fn only_the_next_delete_is_lost() {
 fn combinations_without_a_model_say_so() {
     assert!(parse_query("place=local&write=back").0.caveats()[0].1.contains("uses write-through"));
     for query in ["steady=on&place=local", "steady=on&write=delete-first"] {
-        assert!(run(query).events[0].text.contains("no formula"), "{query}");
+        assert!(run(query).events()[0].text.contains("no formula"), "{query}");
     }
 }

@@ -58,8 +58,8 @@ fn sound(world: &World) {
         for key in held {
             assert!(node.cache.contains(key) && world.holders(key).contains(&id));
             let entry = node.entry(key).expect("held");
-            let newest = world.row(key).newest;
-            assert_eq!(entry.stale.is_some(), entry.version < newest, "k{} {entry:?} {newest}", key + 1);
+            let newest = world.history(key).newest;
+            assert_eq!(world.stale_since(entry).is_some(), entry.version < newest, "k{} {entry:?} {newest}", key + 1);
             assert!(!world.absent(key) || world.setup.settings.negative_caching);
         }
         assert!(node.loads.iter().all(|load| node.up && load.began <= world.now));
@@ -69,12 +69,16 @@ fn sound(world: &World) {
     assert!(db.serving.len() <= db.slots && db.waiting.len() <= world.setup.settings.queue_limit);
     assert!(db.waiting.is_empty() || db.serving.len() == db.slots);
     for (key, row) in (0..).zip(db.rows.iter()) {
-        assert!(row.version <= row.newest && row.newest <= row.issued && row.acked <= row.issued, "k{key} {row:?}");
+        let history = world.history(key);
+        assert!(
+            row.version <= history.newest && history.newest <= row.issued && history.acked <= row.issued,
+            "k{key} {row:?}"
+        );
     }
     // Write-back: every write that a cache has accepted is in the database, on its way there, dirty, or lost.
     let held = world.nodes.iter().flat_map(|node| &node.dirty).map(|it| it.writes + it.flying.map_or(0, |it| it.1));
     let orphaned = world.orphans.iter().map(|it| it.writes);
-    let s = &world.stats;
+    let s = world.stats();
     assert_eq!(s.taken, s.flushed_writes + s.lost + u64::from(held.chain(orphaned).sum::<u32>()));
     for (client, id) in world.clients.iter().zip(0..) {
         let open = world.requests.iter().filter(|it| it.client == id && it.open()).count();
@@ -87,7 +91,7 @@ fn sound(world: &World) {
 fn conserved(world: &World) {
     let count = |fits: &dyn Fn(&Request) -> bool| world.requests.iter().filter(|it| fits(it)).count() as u64;
     assert_eq!(count(&|it| it.open()), 0);
-    let s = &world.stats;
+    let s = world.stats();
     let reads = |outcome| count(&|it| it.kind == OpKind::Read && it.outcome == Some(outcome));
     let all = [s.hits, s.misses, s.shared, s.early, s.filtered, s.direct, s.failed_reads];
     use Outcome::*;
@@ -98,13 +102,16 @@ fn conserved(world: &World) {
     assert_eq!(s.read_latency.len() as u64, s.reads - s.failed_reads);
     assert_eq!(world.clients.iter().map(|it| u64::from(it.open)).sum::<u64>(), 0);
     assert!(world.db.serving.is_empty() && world.db.waiting.is_empty());
-    assert!(world.db.rows.iter().all(|row| row.loads == 0), "a load never came back");
+    assert!((0..world.all_keys()).all(|key| world.history(key).loads == 0), "a load never came back");
     assert!(world.nodes.iter().all(|it| it.loads.is_empty() && it.puts.is_empty()));
-    assert_eq!(s.stale, count(&|it| it.stale));
+    assert_eq!(s.stale, count(&|it| world.is_stale(it)));
     // An acknowledged write that is not lost is in the database or dirty.
     for (key, row) in (0..).zip(world.db.rows.iter()) {
         let dirty = world.home(key).and_then(|id| world.node(id)).and_then(|node| node.dirty(key)).map(|it| it.version);
-        assert!(s.lost > 0 || row.acked <= row.version.max(dirty.unwrap_or(0)), "k{key} {row:?} {dirty:?}");
+        assert!(
+            s.lost > 0 || world.history(key).acked <= row.version.max(dirty.unwrap_or(0)),
+            "k{key} {row:?} {dirty:?}"
+        );
     }
     assert!(world.orphans.is_empty());
     assert_eq!(s.lost > 0, !broken(world, "durable").is_empty());
@@ -149,9 +156,9 @@ proptest! {
         sound(&world);
         conserved(&world);
         prop_assert!(broken(&world, "capacity").is_empty());
-        prop_assert!(world.messages.len() <= crate::world::KEPT_MESSAGES || world.messages.iter().any(|it| it.in_flight(world.now)));
-        prop_assert!(world.events.iter().all(|it| !it.head.trim().is_empty() && !it.text.trim().is_empty()));
-        prop_assert!(world.events.windows(2).all(|pair| pair[0].at <= pair[1].at));
+        prop_assert!(world.messages().len() <= crate::observer::KEPT_MESSAGES || world.messages().iter().any(|it| it.in_flight(world.now)));
+        prop_assert!(world.events().iter().all(|it| !it.head.trim().is_empty() && !it.text.trim().is_empty()));
+        prop_assert!(world.events().windows(2).all(|pair| pair[0].at <= pair[1].at));
         for subject in world.followable() {
             prop_assert!(world.name(subject).is_some() && world.state(subject).is_some(), "{:?}", subject);
         }
@@ -191,7 +198,7 @@ fn the_largest_runs_end() {
         conserved(&world);
         assert!(world.requests.len() <= 41_000, "{query}: {}", world.requests.len());
         assert!(world.now < 30 * SECOND, "{query}: {}", world.now);
-        assert!(world.events.len() <= 2_000);
+        assert!(world.events().len() <= 2_000);
     }
 }
 

@@ -61,7 +61,7 @@ fn a_run_shows_each_share_with_the_base_that_its_requests_give() {
             let replaced = world.commits_of(read.key).filter(|it| it.version > read.version).last()?;
             Some((read.ended? - replaced.at) as f64 / MS as f64)
         };
-        let ages = Vec::from_iter(answered.iter().filter(|it| it.version < it.newest).filter_map(age));
+        let ages = Vec::from_iter(answered.iter().filter(|it| it.version < world.freshness(it).newest).filter_map(age));
         stale_reads += ages.len();
 
         let stale = shown(&world, "stale-share");
@@ -116,7 +116,7 @@ fn the_steady_state_says_the_same_everywhere() {
         assert!(mean.zip(longest).is_none_or(|(mean, longest)| mean <= longest), "{query}: {mean:?}, {longest:?}");
         let claim =
             if stale.value == Some(0.0) { "no read is stale".into() } else { format!("{}% of the", stale.text) };
-        assert!(world.describe(0).contains(&claim) && world.events[0].text.contains(&claim), "{query}");
+        assert!(world.describe(0).contains(&claim) && world.events()[0].text.contains(&claim), "{query}");
         for (width, height) in [(838.0, 460.0), (358.0, 480.0), (390.0, 282.0)] {
             let picture = scene(&world, width, height);
             assert!(says(&picture, &claim), "{query}");

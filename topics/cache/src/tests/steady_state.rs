@@ -102,7 +102,7 @@ fn a_cache_that_loads_and_writes_by_itself_has_no_stale_read() {
     for write in ["through", "back"] {
         let query = format!("read=through&write={write}&replica=50&flush=50&ttl=300&rate=2000&keys=300&skew=0&ratio=3");
         let (formula, run) = (steady(&query), run(&format!("{ROOMY}&{query}&span=10000")));
-        assert_eq!((readout(&formula, "stale-share"), run.stats.stale), (0.0, 0), "{query}");
+        assert_eq!((readout(&formula, "stale-share"), run.stats().stale), (0.0, 0), "{query}");
         assert!(are_close(&[readout(&run, "hits")], &[readout(&formula, "hits")], 0.03), "{query}");
     }
 }
@@ -151,7 +151,7 @@ fn the_headline_says_where_the_writes_go() {
 fn deletes_that_arrive_in_time_leave_no_stale_read() {
     let query = "write=delete&ttl=60000&rate=10&keys=40&ratio=20";
     assert_eq!(readout(&steady(query), "stale-share"), 0.0);
-    assert_eq!(run(&format!("{ROOMY}&{query}&span=600000")).stats.stale, 0);
+    assert_eq!(run(&format!("{ROOMY}&{query}&span=600000")).stats().stale, 0);
 }
 
 #[test]

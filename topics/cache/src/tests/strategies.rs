@@ -10,8 +10,8 @@ fn without_a_cache_a_read_takes_what_the_database_takes() {
     assert!((readout(&world, "mean") - 34.0).abs() < 1e-9);
     assert!((readout(&world, "write-mean") - 34.0).abs() < 1e-9);
     assert_eq!(readout(&world, "p99"), 34.0);
-    assert_eq!(world.stats.direct, world.stats.reads);
-    assert_eq!(world.stats.stale, 0);
+    assert_eq!(world.stats().direct, world.stats().reads);
+    assert_eq!(world.stats().stale, 0);
     // Exponentially distributed service times have the same mean as constant ones.
     let world = run("read=none&rate=500&slots=100&db=10&way=0&writes=0&spread=exponential&span=10000");
     let mean = readout(&world, "mean");
@@ -24,13 +24,13 @@ fn the_utilisation_law_holds() {
         let query = format!("read=none&rate={rate}&db={db}&slots={slots}&spread=exponential&span=10000");
         let mut world = run(&query);
         let law = rate as f64 * db as f64 / 1_000.0 / slots as f64;
-        let measured = world.db.utilisation(10_000 * MS).expect("some time has passed");
+        let measured = world.utilisation(10_000 * MS).expect("some time has passed");
         assert!((measured - law).abs() < 0.08 * law, "{query}: {measured} against {law}");
         // The database's busy time, which is counted during the run, equals the sum of all service times.
         let to = world.settled();
         world.advance(to);
-        let time = world.db.utilisation(to).expect("time") * to as f64 * slots as f64;
-        assert_eq!(libm::round(time) as u64, world.stats.served);
+        let time = world.utilisation(to).expect("time") * to as f64 * slots as f64;
+        assert_eq!(libm::round(time) as u64, world.stats().served);
     }
 }
 
@@ -56,11 +56,11 @@ fn hits_are_those_of_the_rule_when_nothing_overlaps() {
             let lots = sim::random::stream(7, "cache eviction").next_u64();
             let mut alone = Cache::new(settings.eviction.policy(), settings.room(), lots);
             let hits = world.requests.iter().filter(|it| alone.request(it.key)).count() as u64;
-            assert!(world.stats.reads > 100);
+            assert!(world.stats().reads > 100);
             if !overlaps {
-                assert_eq!(world.stats.hits, hits, "{query}");
+                assert_eq!(world.stats().hits, hits, "{query}");
             }
-            assert!(world.stats.hits.abs_diff(hits) <= 12, "{query}: {} against {hits}", world.stats.hits);
+            assert!(world.stats().hits.abs_diff(hits) <= 12, "{query}: {} against {hits}", world.stats().hits);
         }
     }
 }
@@ -114,12 +114,12 @@ fn keys_are_dealt_to_nodes_and_one_that_crashes_takes_only_its_own() {
 #[test]
 fn single_flight_answers_all_from_one_load() {
     let world = run("rate=0&warm=0&read=through&flight=single&do=1ms:burst(9,1)");
-    assert_eq!((world.stats.misses, world.stats.shared, world.stats.db_reads), (1, 8, 1));
+    assert_eq!((world.stats().misses, world.stats().shared, world.stats().db_reads), (1, 8, 1));
     let latencies: Vec<Micros> = world.requests.iter().filter_map(Request::latency).collect();
     assert_eq!(latencies, vec![24 * MS; 9]);
     // The reads of one client share a load of the key, but each client loads the key for itself.
     let world = run("rate=0&warm=0&clients=3&flight=single&do=1ms:burst(9,1)");
-    assert_eq!((world.stats.misses, world.stats.shared, world.stats.db_reads), (3, 6, 3));
+    assert_eq!((world.stats().misses, world.stats().shared, world.stats().db_reads), (3, 6, 3));
 }
 
 #[test]
@@ -132,16 +132,16 @@ fn who_finds_the_cache_down_asks_the_database() {
     let world = run("rate=0&warm=0&read=through&do=1ms:read(1,1);10ms:crash(1)");
     assert_eq!(answers(&world), [(0, 0, 0, Outcome::Direct)]);
     let world = run("rate=0&warm=0&write=through&do=1ms:write(1,1);10ms:crash(1)");
-    assert_eq!(world.stats.failed_writes, 1);
+    assert_eq!(world.stats().failed_writes, 1);
 }
 
 #[test]
 fn the_database_turns_away_what_its_queue_has_no_room_for() {
     let world = run("read=none&rate=0&slots=2&queue=10&do=1ms:burst(30,1)");
-    assert_eq!((world.stats.failed_reads, world.stats.queue, world.stats.direct), (18, 10, 12));
+    assert_eq!((world.stats().failed_reads, world.stats().queue, world.stats().direct), (18, 10, 12));
     let world = run("read=none&rate=0&slots=1&queue=100&db=500&do=1ms:burst(30,1)");
     // Operations that have waited for more than 2 s are refused.
-    assert_eq!(world.stats.direct, 5);
+    assert_eq!(world.stats().direct, 5);
     let world = run("rate=0&warm=0&do=1ms:dbdown;2ms:read(1,1);9ms:dbup;20ms:read(1,1)");
     assert_eq!(answers(&world).iter().map(|it| it.3).collect::<Vec<_>>(), [Outcome::Failed, Outcome::Miss]);
 }

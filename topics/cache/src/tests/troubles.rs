@@ -21,7 +21,7 @@ fn a_value_set_after_a_delete_is_stale() {
     let entry = world.entry(0).expect("it was set");
     assert_eq!((entry.version, world.row(0).version), (0, 1));
     // C1 resumed at 70 ms, and its old value reached the cache 1 ms later.
-    assert_eq!(entry.stale, Some(71 * MS));
+    assert_eq!(world.stale_since(entry), Some(71 * MS));
     assert_eq!(answers(&world), [(0, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
     assert_eq!((readout(&world, "stale"), readout(&world, "stale-entries")), (1.0, 1.0));
     // The write was acknowledged at 54 ms, and the stale read ended at 92 ms, so the read was 38 ms out of date.
@@ -34,7 +34,7 @@ fn a_value_set_after_a_delete_is_stale() {
     assert!(broken(&world, "bounded").contains("$8 for [the mug](key-1)"));
     // The entry has been stale since 71 ms.
     assert_eq!(readout(&world, "disagree"), (world.now - 71 * MS) as f64 / 1_000.0);
-    assert!(world.events.iter().any(|it| it.head == "Ann stores $8 for the mug in the cache, but $9 is the newest"));
+    assert!(world.events().iter().any(|it| it.head == "Ann stores $8 for the mug in the cache, but $9 is the newest"));
     // The entry is stale until it is removed, at the latest by its time to live.
     let world = still(&format!("{STALE_SET}&ttl=40&bound=50"));
     assert!(broken(&world, "bounded").is_empty());
@@ -113,7 +113,7 @@ fn write_back_answers_at_once_and_merges_writes() {
     let writes = "do=1ms:write(1,1);5ms:write(2,1);9ms:write(1,1);200ms:read(2,1)";
     let world = still(&format!("write=back&flush=50&{writes}"));
     assert_eq!(readout(&world, "write-mean"), 2.0);
-    assert_eq!((world.stats.flushes, world.stats.flushed, world.stats.flushed_writes), (1, 1, 3));
+    assert_eq!((world.stats().flushes, world.stats().flushed, world.stats().flushed_writes), (1, 1, 3));
     assert_eq!((world.row(0).version, answers(&world)), (3, vec![(1, 0, 3, Outcome::Hit)]));
     assert_eq!(world.dirty(), 0);
     // A write takes 24 ms: 1 ms to the cache, 1 + 20 + 1 ms for the database, and 1 ms back.
@@ -131,7 +131,7 @@ fn a_dirty_victim_is_read_from_the_flush_buffer() {
         50 * MS,
     );
     let node = world.node(0).expect("a node");
-    assert_eq!((node.held, node.victims.back().map(|it| (it.key, it.dirty))), (1, Some((0, true))));
+    assert_eq!((node.held, world.tally(node).victims.back().map(|it| (it.key, it.dirty))), (1, Some((0, true))));
     assert_eq!(node.buffer().map(|it| it.key).collect::<Vec<_>>(), [0]);
     assert_eq!(answers(&world), [(1, 0, 1, Outcome::Hit)]);
 }
@@ -140,7 +140,7 @@ fn a_dirty_victim_is_read_from_the_flush_buffer() {
 fn a_cold_restart_loads_the_database() {
     let busy = "rate=1000&span=2000&keys=200&capacity=150&slots=8&db=20&clients=8&writes=0&flight=single&read=through";
     let db_reads = |world: &World, from: Micros, to: Micros| -> u32 {
-        world.stats.samples.iter().filter(|it| it.at > from && it.at <= to).map(|it| it.queries).sum()
+        world.stats().samples.iter().filter(|it| it.at > from && it.at <= to).map(|it| it.queries).sum()
     };
     let warm = run(&format!("{busy}&warm=20000"));
     let cold = run(&format!("{busy}&warm=20000&do=1s:crash(1);1.01s:restart(1)"));
@@ -150,7 +150,7 @@ fn a_cold_restart_loads_the_database() {
     assert!(readout(&cold, "p99") > readout(&warm, "p99"));
     assert!(readout(&cold, "hits") < readout(&warm, "hits"));
     // While the cache node is down, reads go to the database.
-    assert!(cold.stats.direct > 0 && warm.stats.direct == 0);
+    assert!(cold.stats().direct > 0 && warm.stats().direct == 0);
 }
 
 #[test]
@@ -170,8 +170,8 @@ fn an_expired_hot_key_stampedes() {
     let why = broken(&world, "single");
     assert!(why.contains("[request 2](request-2)") && why.contains("[the mug](key-1)"), "{why}");
     // 64 loads of 20 ms in 4 slots: the last load waits for 15 others.
-    assert_eq!(world.stats.queue, 60);
-    assert_eq!(world.stats.read_latency.iter().max().copied(), Some(1_000 * (2 + 2 + 16 * 20)));
+    assert_eq!(world.stats().queue, 60);
+    assert_eq!(world.stats().read_latency.iter().max().copied(), Some(1_000 * (2 + 2 + 16 * 20)));
 }
 
 #[test]
@@ -183,11 +183,11 @@ fn early_refresh_and_refresh_ahead_keep_a_hot_key_from_expiring() {
     // After the value expires, 22 ms pass until it is stored again. With 2,000 reads a second, about forty reads miss
     // in this time, and each loads the value.
     assert!(readout(&plain, "loads") > 20.0, "{}", readout(&plain, "loads"));
-    let (herds, few) = (plain.stats.db_reads, early.stats.db_reads);
+    let (herds, few) = (plain.stats().db_reads, early.stats().db_reads);
     assert!(4 * few < herds, "{few} against {herds}");
-    assert!(early.stats.early > 0 && readout(&early, "hits") > readout(&plain, "hits"));
-    assert_eq!((readout(&ahead, "loads"), ahead.stats.expired), (1.0, 0));
-    assert!(ahead.stats.misses <= 1 && ahead.stats.refreshes > 20);
+    assert!(early.stats().early > 0 && readout(&early, "hits") > readout(&plain, "hits"));
+    assert_eq!((readout(&ahead, "loads"), ahead.stats().expired), (1.0, 0));
+    assert!(ahead.stats().misses <= 1 && ahead.stats().refreshes > 20);
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn jitter_spreads_what_was_loaded_at_once() {
                 &flight=single&warm=2000&do=1ms:flush";
     let peak = |more: &str| {
         let world = run(&format!("{herd}{more}"));
-        world.stats.samples.iter().filter(|it| it.at > 900 * MS).map(|it| it.queries).max().unwrap_or(0)
+        world.stats().samples.iter().filter(|it| it.at > 900 * MS).map(|it| it.queries).max().unwrap_or(0)
     };
     let (same, spread) = (peak(""), peak("&jitter=50"));
     assert!(same > 2 * spread, "{same} against {spread}");
@@ -208,7 +208,7 @@ fn absent_keys_go_through_to_the_database() {
     let attack = "rate=500&absent=50&writes=0&span=2000&keys=50&capacity=80&slots=20&warm=2000";
     let reads = |more: &str| {
         let world = run(&format!("{attack}{more}"));
-        (world.stats.db_reads, world)
+        (world.stats().db_reads, world)
     };
     let ((plain, _), (negative, _), (bloom, filtered)) = (reads(""), reads("&negative=on"), reads("&bloom=10"));
     assert!(2 * negative < plain, "{negative} of {plain}");
@@ -216,8 +216,8 @@ fn absent_keys_go_through_to_the_database() {
     // key.
     let absent = filtered.requests.iter().filter(|it| filtered.absent(it.key)).count() as f64;
     assert!(2 * bloom < plain, "{bloom} of {plain}");
-    assert_eq!((filtered.stats.filtered + filtered.stats.passed) as f64, absent);
-    assert!((filtered.stats.passed as f64) < 0.1 * absent);
+    assert_eq!((filtered.stats().filtered + filtered.stats().passed) as f64, absent);
+    assert!((filtered.stats().passed as f64) < 0.1 * absent);
     let existing = filtered.requests.iter().filter(|it| !filtered.absent(it.key));
     assert!(existing.map(|it| it.outcome).all(|outcome| outcome != Some(Outcome::Filtered)));
 }
@@ -229,10 +229,10 @@ fn a_replica_that_lags_puts_old_values_into_the_cache() {
     // The write was finished at 25 ms. But the load at 63 ms reads the replica, which is 60 ms behind, so it gets the
     // value from before the write.
     assert_eq!(answers(&world), [(1, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
-    assert_eq!(world.stats.stale, 2);
+    assert_eq!(world.stats().stale, 2);
     let world = still(&format!("replica=20&{race}"));
     assert_eq!(answers(&world), [(1, 0, 1, Outcome::Miss), (1, 0, 1, Outcome::Hit)]);
-    assert_eq!(world.stats.stale, 0);
+    assert_eq!(world.stats().stale, 0);
 }
 
 #[test]
@@ -242,7 +242,7 @@ fn a_change_log_that_lags_leaves_stale_entries_for_so_long() {
     // The write was committed at 71 ms, and the entry was deleted at 132 ms.
     let versions: Vec<Version> = answers(&world).iter().map(|it| it.2).collect();
     assert_eq!((versions, broken(&world, "bounded")), (vec![0, 0, 1], String::new()));
-    assert_eq!(world.stats.stale, 1);
+    assert_eq!(world.stats().stale, 1);
     assert!(!broken(&still(&format!("{race}&log=60&bound=60")), "bounded").is_empty());
     let around = still(&race.replace("log", "around"));
     assert_eq!(answers(&around).last().map(|it| it.2), Some(0));
@@ -265,7 +265,7 @@ fn a_cache_can_make_reads_slower() {
 #[test]
 fn failed_misses_are_misses() {
     let world = run("rate=5000&writes=0");
-    let s = &world.stats;
+    let s = world.stats();
     assert!(s.failed_reads > 1_000, "{}", s.failed_reads);
     let asked = world.requests.iter().filter(|it| it.ended.is_some()).count() as u64;
     assert_eq!((world.through_cache(), s.failed_misses), (asked, s.failed_reads));

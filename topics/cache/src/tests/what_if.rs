@@ -20,8 +20,8 @@ fn is_pending(world: &World, key: &str) -> bool {
 #[test]
 fn a_stampede_has_all_reads_that_arrive_during_a_slow_query() {
     let world = at(&format!("{SLOW_QUERY}&slots=1000"), 11 * SECOND);
-    assert!((260..340).contains(&world.stats.loads), "{}", world.stats.loads);
-    assert!(shows(&world, &format!("{} loads at once", world.stats.loads)));
+    assert!((260..340).contains(&world.stats().loads), "{}", world.stats().loads);
+    assert!(shows(&world, &format!("{} loads at once", world.stats().loads)));
 
     let shared = at(&format!("{SLOW_QUERY}&flight=single"), 2_900 * MS);
     let waiting = shared.requests.iter().filter(|it| it.phase != Phase::Cache).count();
@@ -94,5 +94,5 @@ fn a_hit_ratio_says_that_the_run_has_fewer_keys_than_were_chosen() {
 #[test]
 fn flushes_to_a_slow_database_are_not_retried_every_millisecond() {
     let world = run("db=120000&write=back&flush=1&batch=1&queue=1&slots=1&keys=4");
-    assert!(world.dirty() == 0 && (1..5_000).contains(&world.stats.turned_away), "{}", world.stats.turned_away);
+    assert!(world.dirty() == 0 && (1..5_000).contains(&world.stats().turned_away), "{}", world.stats().turned_away);
 }

@@ -2,16 +2,19 @@
 //! while there are few enough to read.
 
 use crate::model::EvictionReason;
+use crate::protocol::Protocol;
 use crate::settings::WriteStrategy;
 use crate::subjects::{DB, client, key as key_subject, node as node_subject, request as request_subject};
 use crate::types::*;
 use crate::wording::run_time;
-use crate::world::World;
 use draw::scene::Subject;
 use explainer::words::{count, milliseconds_number};
-use explainer::{Tone, grouped};
+use explainer::{Event, Tone, grouped, impossible};
 use sim::Micros;
+use std::rc::Rc;
 
+/// The log has at most this many events.
+const MAX_EVENTS: usize = 2_000;
 /// The log has at most this many events about the workload. The rest of the log is kept for the reader's actions.
 const MAX_WORKLOAD_EVENTS: u32 = 1_200;
 /// Above this many requests per second, workload requests are logged only if something goes wrong.
@@ -19,17 +22,30 @@ const MAX_REPORTED_RATE: u32 = 500;
 /// The maximum number of values listed by name in a flush's log entry.
 const MAX_NAMES: usize = 6;
 
-impl World {
+impl Protocol {
     /// A version as a price, such as “$9”. For an absent key it is “no such key”.
     pub fn version_name(&self, key: KeyId, version: Version) -> String {
         if self.absent(key) { "“no such key”".into() } else { self.naming.value(key, version) }
     }
 
+    /// Adds an event to the log, unless the log is full.
+    pub(crate) fn log_event(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
+        let (head, text) = match self.observer.events.len() {
+            MAX_EVENTS.. => return,
+            n if n + 1 == MAX_EVENTS => {
+                let text = "Later events are not listed. The picture, the figures and the checks continue.";
+                ("The event log is full".to_string(), text.to_string())
+            }
+            _ => (head, text),
+        };
+        Rc::make_mut(&mut self.observer.events).push(Event { at, head, text, tone, subject });
+    }
+
     /// Reports an event of the workload, unless there are `MAX_WORKLOAD_EVENTS` already.
     fn report_workload(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
-        self.workload_events = self.workload_events.saturating_add(1);
+        self.observer.workload_events = self.observer.workload_events.saturating_add(1);
         let tone = if tone == Tone::Plain { Tone::Minor } else { tone };
-        match self.workload_events.cmp(&MAX_WORKLOAD_EVENTS) {
+        match self.observer.workload_events.cmp(&MAX_WORKLOAD_EVENTS) {
             std::cmp::Ordering::Less => self.log_event(at, head, text, tone, subject),
             std::cmp::Ordering::Equal => {
                 let most = grouped(MAX_WORKLOAD_EVENTS.into());
@@ -41,7 +57,7 @@ impl World {
     }
 
     fn reports_workload(&self) -> bool {
-        self.settings().rate <= MAX_REPORTED_RATE && self.workload_events < MAX_WORKLOAD_EVENTS
+        self.settings().rate <= MAX_REPORTED_RATE && self.observer.workload_events < MAX_WORKLOAD_EVENTS
     }
 
     /// Whether to log this request's events: always if the user started it, otherwise only while workload logging is
@@ -69,16 +85,16 @@ impl World {
         }
     }
 
-    pub(super) fn report_held(&mut self, at: Micros, id: RequestId) {
+    pub(crate) fn report_held(&mut self, at: Micros, id: RequestId) {
         let text = "Its server is paused, so it begins after the pause.".into();
         self.report(at, Some(id), "A request has to wait".into(), text, Tone::Plain);
     }
 
-    pub(super) fn report_begun(&mut self, at: Micros, id: RequestId) {
+    pub(crate) fn report_begun(&mut self, at: Micros, id: RequestId) {
         if !self.is_reported(Some(id)) {
             return;
         }
-        let Some(request) = self.request(id) else { return };
+        let Some(request) = self.known_request(id) else { return };
         let (who, key, kind) = (self.naming.client(request.client), request.key, request.kind);
         let home = self.cache_for(request).map_or(String::new(), |home| self.naming.cache(home));
         let text = match (kind, self.settings().write_strategy()) {
@@ -111,11 +127,11 @@ impl World {
         self.report(at, Some(id), format!("{who} {verb} {}", self.naming.key(key)), text, Tone::Plain);
     }
 
-    pub(super) fn report_missed(&mut self, at: Micros, id: RequestId) {
+    pub(crate) fn report_missed(&mut self, at: Micros, id: RequestId) {
         if !self.is_reported(Some(id)) {
             return;
         }
-        let Some(request) = self.request(id) else { return };
+        let Some(request) = self.known_request(id) else { return };
         let (who, key) = (self.naming.client(request.client), request.key);
         let home = self.cache_for(request).map_or(String::new(), |home| self.naming.cache_head(home));
         let asks = if self.settings().cache_loads() { home.clone() } else { who.clone() };
@@ -139,11 +155,11 @@ impl World {
         self.report(at, Some(id), head, text, Tone::Plain);
     }
 
-    pub(super) fn report_shared(&mut self, at: Micros, id: RequestId, leader: Option<RequestId>) {
+    pub(crate) fn report_shared(&mut self, at: Micros, id: RequestId, leader: Option<RequestId>) {
         if !self.is_reported(Some(id)) {
             return;
         }
-        let Some(request) = self.request(id) else { return };
+        let Some(request) = self.known_request(id) else { return };
         let (who, key) = (self.naming.client(request.client), self.naming.key(request.key));
         let head = format!("{who} waits for {key}");
         let text = match leader {
@@ -154,7 +170,7 @@ impl World {
         self.report(at, Some(id), head, text, Tone::Plain);
     }
 
-    pub(super) fn report_void(&mut self, at: Micros, id: NodeId, key: KeyId, request: Option<RequestId>) {
+    pub(crate) fn report_void(&mut self, at: Micros, id: NodeId, key: KeyId, request: Option<RequestId>) {
         let (home, own) = (
             self.naming.cache_head(id),
             request.and_then(|id| self.request(id)).map(|it| self.naming.client(it.client)),
@@ -173,7 +189,7 @@ impl World {
     }
 
     /// Reports that a value was stored, if the value is stale or the reader's own request has stored it.
-    pub(super) fn report_stored(
+    pub(crate) fn report_stored(
         &mut self,
         at: Micros,
         id: NodeId,
@@ -181,7 +197,7 @@ impl World {
         version: Version,
         by: Option<RequestId>,
     ) {
-        let newest = self.row(key).newest;
+        let newest = self.row(key).history.0.newest;
         let name = self.naming.key(key);
         let who = by
             .and_then(|by| self.request(by))
@@ -212,14 +228,14 @@ impl World {
         }
     }
 
-    pub(super) fn report_bypassed(&mut self, at: Micros, id: NodeId, key: KeyId, why: EvictionReason) {
+    pub(crate) fn report_bypassed(&mut self, at: Micros, id: NodeId, key: KeyId, why: EvictionReason) {
         if self.reports_workload() {
             let head = format!("{} does not store {}", self.naming.cache_head(id), self.naming.key(key));
             self.report_workload(at, head, format!("Reason: {}.", why.words()), Tone::Plain, Some(key_subject(key)));
         }
     }
 
-    pub(super) fn report_evicted(&mut self, at: Micros, id: NodeId, victim: &Victim) {
+    pub(crate) fn report_evicted(&mut self, at: Micros, id: NodeId, victim: &Victim) {
         if !self.reports_workload() {
             return;
         }
@@ -235,7 +251,7 @@ impl World {
     }
 
     /// The clause that follows “The entry expired”.
-    pub(super) fn after_expiry(&self, key: KeyId) -> &'static str {
+    pub(crate) fn after_expiry(&self, key: KeyId) -> &'static str {
         if self.entry(key).is_some() {
             if self.settings().is_local() { "but a server has a copy" } else { "and is cached again" }
         } else if self.nodes.iter().any(|node| node.dirty(key).is_some()) {
@@ -245,7 +261,7 @@ impl World {
         }
     }
 
-    pub(super) fn report_expired(&mut self, at: Micros, key: KeyId) {
+    pub(crate) fn report_expired(&mut self, at: Micros, key: KeyId) {
         if self.reports_workload() {
             let text = format!("The entry’s time to live is over, {}.", self.after_expiry(key));
             self.report_workload(
@@ -258,7 +274,7 @@ impl World {
         }
     }
 
-    pub(super) fn report_refresh(&mut self, at: Micros, id: NodeId, key: KeyId) {
+    pub(crate) fn report_refresh(&mut self, at: Micros, id: NodeId, key: KeyId) {
         if self.reports_workload() {
             let head = format!("{} refreshes {}", self.naming.cache_head(id), self.naming.key(key));
             let text = format!(
@@ -270,7 +286,7 @@ impl World {
         }
     }
 
-    pub(super) fn report_deleted(&mut self, at: Micros, id: NodeId, message: &Message, gone: bool) {
+    pub(crate) fn report_deleted(&mut self, at: Micros, id: NodeId, message: &Message, gone: bool) {
         let key = message.key;
         if !self.reports_workload() || !gone {
             return;
@@ -286,7 +302,7 @@ impl World {
         self.report_workload(at, head, text, Tone::Plain, Some(key_subject(key)));
     }
 
-    pub(super) fn report_lost_delete(&mut self, at: Micros, key: KeyId, writer: Option<RequestId>) {
+    pub(crate) fn report_lost_delete(&mut self, at: Micros, key: KeyId, writer: Option<RequestId>) {
         let head = format!("The delete of {} is lost", self.naming.key(key));
         let text = format!(
             "The cache does not learn of the write, so an entry of this key keeps its old {}.",
@@ -295,11 +311,11 @@ impl World {
         self.report_about(at, writer, head, text, Tone::Warn, Some(key_subject(key)));
     }
 
-    pub(super) fn report_entry_update(&mut self, at: Micros, id: RequestId, kind: MessageKind) {
+    pub(crate) fn report_entry_update(&mut self, at: Micros, id: RequestId, kind: MessageKind) {
         if !self.is_reported(Some(id)) {
             return;
         }
-        let Some(request) = self.request(id) else { return };
+        let Some(request) = self.known_request(id) else { return };
         let (who, key, version) = (
             self.naming.client(request.client),
             self.naming.key(request.key),
@@ -319,7 +335,7 @@ impl World {
         self.report(at, Some(id), head, text, Tone::Plain);
     }
 
-    pub(super) fn report_committed(&mut self, at: Micros, message: &Message, version: Version) {
+    pub(crate) fn report_committed(&mut self, at: Micros, message: &Message, version: Version) {
         if !self.is_reported(message.request) {
             return;
         }
@@ -337,11 +353,11 @@ impl World {
         self.report(at, message.request, head, text, Tone::Plain);
     }
 
-    pub(super) fn report_accepted(&mut self, at: Micros, id: NodeId, request: RequestId) {
+    pub(crate) fn report_accepted(&mut self, at: Micros, id: NodeId, request: RequestId) {
         if !self.is_reported(Some(request)) {
             return;
         }
-        let Some(it) = self.request(request) else { return };
+        let Some(it) = self.known_request(request) else { return };
         let head = format!(
             "{} accepts {} for {}",
             self.naming.cache_head(id),
@@ -359,7 +375,7 @@ impl World {
         self.report(at, Some(request), head, text, Tone::Plain);
     }
 
-    pub(super) fn report_flush(&mut self, at: Micros, id: NodeId, batch: &[(KeyId, Version)]) {
+    pub(crate) fn report_flush(&mut self, at: Micros, id: NodeId, batch: &[(KeyId, Version)]) {
         if !self.reports_workload() {
             return;
         }
@@ -375,7 +391,7 @@ impl World {
         self.report_workload(at, head, text, Tone::Plain, Some(node_subject(id)));
     }
 
-    pub(super) fn report_flushed(&mut self, at: Micros, message: &Message) {
+    pub(crate) fn report_flushed(&mut self, at: Micros, message: &Message) {
         if self.reports_workload() {
             let n = message.batch.as_ref().map_or(0, |batch| batch.len());
             let head = format!("{} has {}", self.naming.database_head(), count(n as u64, "flushed value"));
@@ -384,24 +400,24 @@ impl World {
         }
     }
 
-    pub(super) fn report_flush_failed(&mut self, at: Micros, id: NodeId, message: &Message) {
+    pub(crate) fn report_flush_failed(&mut self, at: Micros, id: NodeId, message: &Message) {
         let n = message.batch.as_ref().map_or(0, |batch| batch.len()) as u64;
         let head = format!("{} cannot flush {}", self.naming.cache_head(id), count(n, "value"));
         let text = "The database has refused them. The values stay dirty, and the cache will try again.".into();
         self.report_workload(at, head, text, Tone::Warn, Some(node_subject(id)));
     }
 
-    pub(super) fn report_finished(&mut self, at: Micros, request: &Request) {
+    pub(crate) fn report_finished(&mut self, at: Micros, request: &Request) {
         let (who, key) = (self.naming.client(request.client), self.naming.key(request.key));
         let took = milliseconds_number(at.saturating_sub(request.began));
-        if request.stale {
+        if request.freshness.0.stale {
             let age = run_time(self.age_of(at, request.key, request.version));
             let head =
                 format!("{who} gets {} for {key}, which is stale", self.naming.value(request.key, request.version));
             let text = format!(
                 "That {} was replaced {age} ago, and {} was acknowledged before this read began.",
                 self.naming.value_noun(),
-                self.naming.value(request.key, request.newest)
+                self.naming.value(request.key, request.freshness.0.newest)
             );
             return self.report(at, Some(request.id), head, text, Tone::Warn);
         }
@@ -433,7 +449,7 @@ impl World {
         self.report(at, Some(request.id), head, text, Tone::Plain);
     }
 
-    pub(super) fn report_failed(&mut self, at: Micros, request: &Request, why: MessageKind) {
+    pub(crate) fn report_failed(&mut self, at: Micros, request: &Request, why: MessageKind) {
         if !self.is_reported(Some(request.id)) {
             return;
         }
@@ -450,11 +466,13 @@ impl World {
         self.report(at, Some(request.id), head, text.into(), Tone::Bad);
     }
 
-    pub(super) fn report_refused(&mut self, at: Micros, message: &Message) {
+    pub(crate) fn report_refused(&mut self, at: Micros, message: &Message) {
         if !self.is_reported(message.request) {
             return;
         }
-        let (Place::Client(who), Place::Node(id)) = (message.from, message.to) else { return };
+        let (Place::Client(who), Place::Node(id)) = (message.from, message.to) else {
+            return impossible!("a cache node refuses only clients");
+        };
         let (home, who) = (self.naming.cache_head(id), self.naming.client(who));
         let head = format!("{home} refuses a request of {who}");
         let text = match message.kind {
@@ -464,7 +482,7 @@ impl World {
         self.report(at, message.request, head, text, Tone::Warn);
     }
 
-    pub(super) fn report_turned_away(&mut self, at: Micros, message: &Message, kind: MessageKind) {
+    pub(crate) fn report_turned_away(&mut self, at: Micros, message: &Message, kind: MessageKind) {
         if kind != MessageKind::Overloaded || !self.is_reported(message.request) || message.batch.is_some() {
             return;
         }
@@ -477,7 +495,7 @@ impl World {
         self.report_about(at, message.request, head, text, Tone::Bad, Some(DB));
     }
 
-    pub(super) fn report_crash(&mut self, at: Micros, id: NodeId) {
+    pub(crate) fn report_crash(&mut self, at: Micros, id: NodeId) {
         let Some(node) = self.node(id) else { return };
         let (held, dirty) = (u64::from(node.held), node.dirty.len() as u64);
         let entries = match held {
@@ -494,13 +512,13 @@ impl World {
         self.log_event(at, format!("{} crashes", self.naming.cache_head(id)), text, Tone::Bad, Some(node_subject(id)));
     }
 
-    pub(super) fn report_restart(&mut self, at: Micros, id: NodeId) {
+    pub(crate) fn report_restart(&mut self, at: Micros, id: NodeId) {
         let text =
             format!("{} has no entries yet, so the next read of each key is a miss.", self.naming.cache_head(id));
         self.log_event(at, format!("{} is back", self.naming.cache_head(id)), text, Tone::Warn, Some(node_subject(id)));
     }
 
-    pub(super) fn report_down(&mut self, at: Micros) {
+    pub(crate) fn report_down(&mut self, at: Micros) {
         let under_way = match self.db.serving.len() + self.db.waiting.len() {
             0 => "It had no work".to_string(),
             1 => "The operation that was under way fails".to_string(),
@@ -515,12 +533,12 @@ impl World {
         self.log_event(at, format!("{} goes down", self.naming.database_head()), text, Tone::Bad, Some(DB));
     }
 
-    pub(super) fn report_up(&mut self, at: Micros) {
+    pub(crate) fn report_up(&mut self, at: Micros) {
         let text = "The database still has every committed write.".into();
         self.log_event(at, format!("{} is back", self.naming.database_head()), text, Tone::Plain, Some(DB));
     }
 
-    pub(super) fn report_wake(&mut self, at: Micros, who: ClientId, waited: usize) {
+    pub(crate) fn report_wake(&mut self, at: Micros, who: ClientId, waited: usize) {
         let name = self.naming.client(who);
         let text = match waited {
             0 => "Nothing arrived during the pause.".to_string(),
@@ -530,7 +548,7 @@ impl World {
         self.log_event(at, format!("{name}’s pause is over"), text, Tone::Plain, Some(client(who)));
     }
 
-    pub(super) fn report_burst(&mut self, at: Micros, n: u32, key: KeyId, own: bool) {
+    pub(crate) fn report_burst(&mut self, at: Micros, n: u32, key: KeyId, own: bool) {
         let name = self.naming.key(key);
         let head = format!("{} of {name} at once", count(u64::from(n), "read"));
         let text = match self.entry(key) {
@@ -545,7 +563,7 @@ impl World {
         }
     }
 
-    pub(super) fn report_shift(&mut self, at: Micros) {
+    pub(crate) fn report_shift(&mut self, at: Micros) {
         let (first, last) = self.hot_spot();
         let text =
             format!("80% of the requests go to {} to {} from now on.", self.naming.key(first), self.naming.key(last));
