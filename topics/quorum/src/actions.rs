@@ -1,13 +1,14 @@
 //! The reader's actions: how each one changes the cluster, and which ones the page offers now.
 
 use crate::client::Request;
+use crate::protocol::Protocol;
 use crate::settings::{Action, SKEWED_NODE, Setting};
 use crate::subjects::{self, client, key_name, key_of, node};
 use crate::types::*;
 use crate::world::World;
 use cluster::side::{Side, side_of};
 use explainer::words::no_such;
-use explainer::{ActionButton, Actions, Assignment, Simulation, TextAction, Tone};
+use explainer::{ActionButton, Actions, Assignment, Simulation, TextAction, Tone, impossible};
 use sim::{MS, Micros};
 use std::rc::Rc;
 
@@ -61,9 +62,9 @@ impl Actions for World {
     }
 }
 
-impl World {
+impl Protocol {
     pub(super) fn perform(&mut self, at: Micros, action: &Action) -> Result<(), String> {
-        let event = self.events.len();
+        let event = self.observer.next_event();
         match action {
             Action::Write(client, key) => {
                 let (client, key) = (self.client_of(*client)?, self.known_key(key)?);
@@ -95,7 +96,7 @@ impl World {
             Action::Hold(number) => self.hold(at, self.node_of(*number)?)?,
             Action::Via(who, to) => self.connect_client(at, *who, *to)?,
         }
-        self.latest_action = Some((action.clone(), event));
+        self.observer.note_action(action, event);
         Ok(())
     }
 
@@ -128,7 +129,7 @@ impl World {
             self.take_down(at, id);
         }
         let hints = self.node(id).map_or(0, |node| node.hints.len());
-        if let Some(node) = self.nodes.get_mut(usize::from(id)) {
+        if let Some(node) = self.node_mut(id) {
             node.store.iter_mut().for_each(|held| *held = Rc::default());
             node.issued.iter_mut().for_each(|issued| *issued = Issued::default());
             node.hints.clear();
@@ -151,7 +152,7 @@ impl World {
         if !(1..=100).contains(&factor) {
             return Err(format!("the slowdown must be a factor from 1 to 100, not {factor}"));
         }
-        if let Some(node) = self.nodes.get_mut(usize::from(id)) {
+        if let Some(node) = self.node_mut(id) {
             node.slow = factor;
         }
         let (head, text) = match factor {
@@ -173,7 +174,7 @@ impl World {
         if ahead > 10_000 {
             return Err(format!("a clock can be 0 to 10000 ms ahead, not {ahead}"));
         }
-        if let Some(node) = self.nodes.get_mut(usize::from(id)) {
+        if let Some(node) = self.node_mut(id) {
             node.skew = Micros::from(ahead) * MS;
         }
         let head = format!("The clock of {} is {ahead} ms ahead now.", self.naming.node(id));
@@ -265,7 +266,10 @@ impl World {
                 self.naming.node(last)
             ));
         }
-        let Some(client) = self.clients.get_mut(usize::from(who)) else { return Ok(()) };
+        let Some(client) = self.clients.get_mut(usize::from(who)) else {
+            impossible!("`client_of` returns only clients that exist");
+            return Ok(());
+        };
         if client.home == to {
             return Err(format!("{} uses {} already", self.naming.client(who), self.naming.node(to)));
         }
@@ -471,7 +475,7 @@ impl World {
     }
 
     fn take_down(&mut self, at: Micros, id: NodeId) {
-        if let Some(node) = self.nodes.get_mut(usize::from(id)) {
+        if let Some(node) = self.node_mut(id) {
             node.up = false;
             node.dead = 0;
             node.silent.iter_mut().for_each(|silent| *silent = None);
@@ -481,7 +485,7 @@ impl World {
     }
 
     fn bring_up(&mut self, id: NodeId) {
-        if let Some(node) = self.nodes.get_mut(usize::from(id)) {
+        if let Some(node) = self.node_mut(id) {
             node.up = true;
         }
     }

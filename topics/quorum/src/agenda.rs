@@ -1,11 +1,11 @@
 //! Keeps days, messages and actions in order. A day takes only a moment of the run, but in truth it is far longer than
 //! any message. So a day waits for what is under way, and the reader's next actions wait for the days.
 
+use crate::protocol::{Due, Protocol};
 use crate::settings::Action;
 use crate::types::{Message, MessageKind, OpId, Place};
-use crate::world::{Due, World};
-use explainer::Tone;
 use explainer::words::{count, within};
+use explainer::{Tone, impossible};
 use sim::{MS, Micros};
 use std::collections::VecDeque;
 
@@ -35,7 +35,7 @@ impl Agenda {
     }
 }
 
-impl World {
+impl Protocol {
     pub(super) fn let_days_pass(&mut self, at: Micros, days: u32) -> Result<(), String> {
         within(days, 1..=LONGEST_WAIT_DAYS, "the number of days")?;
         for _ in 0..days {
@@ -70,18 +70,20 @@ impl World {
     }
 
     /// A copy in which the postponed actions are done at once. It tells which actions will be possible after them.
-    pub(super) fn with_postponed_actions(&self) -> World {
-        let mut world = self.clone();
+    pub(super) fn with_postponed_actions(&self) -> Protocol {
+        let mut copy = self.clone();
         for step in &self.agenda.steps {
-            world.take_action_of(self.agenda.latest_step_at.unwrap_or(0), step);
+            copy.take_action_of(self.agenda.latest_step_at.unwrap_or(0), step);
         }
-        world
+        copy
     }
 
     fn take_action_of(&mut self, at: Micros, step: &Step) {
         if let Step::Act(action) = step {
             // The action was tried when it was postponed, and only other actions change whether it is possible.
-            let _ = self.perform(at, action);
+            if self.perform(at, action).is_err() {
+                impossible!("a postponed action stays possible");
+            }
         }
     }
 
@@ -91,6 +93,7 @@ impl World {
         }
         let step = self.agenda.steps.pop_front();
         self.agenda.latest_step_at = step.is_some().then_some(at);
+        // The last step and its messages are over.
         let Some(step) = step else { return };
         match step {
             Step::EndDay => self.end_day(at),

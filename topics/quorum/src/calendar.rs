@@ -2,9 +2,9 @@
 
 use crate::model::entry::Entry;
 use crate::model::version;
+use crate::protocol::{Due, Protocol};
 use crate::subjects;
 use crate::types::*;
-use crate::world::{Due, World};
 use explainer::Tone;
 use sim::Micros;
 use std::rc::Rc;
@@ -13,11 +13,9 @@ use std::rc::Rc;
 pub struct Calendar {
     /// The run begins on day 0.
     pub today: u32,
-    /// The days on which a scheduled repair failed, because a replica could not be reached.
-    pub failed_repairs: Rc<Vec<u32>>,
 }
 
-impl World {
+impl Protocol {
     /// A day is long enough to detect every failure, for every hint that can be delivered, and for regular
     /// anti-entropy to reach every replica.
     pub(super) fn end_day(&mut self, at: Micros) {
@@ -33,7 +31,7 @@ impl World {
             if !self.can_replay(holder) {
                 continue;
             }
-            if let Some(node) = self.nodes.get_mut(usize::from(holder)) {
+            if let Some(node) = self.node_mut(holder) {
                 node.hints.iter_mut().for_each(|hint| hint.sent = None);
             }
             self.replay(at, holder, true);
@@ -84,7 +82,7 @@ impl World {
                 continue;
             }
             purging |= 1 << id;
-            self.watch.purge(key, &expired);
+            self.watch_purged(key, &expired);
             if let Some(held) = self.nodes.get_mut(usize::from(id)).and_then(|it| it.store.get_mut(usize::from(key))) {
                 *held = Rc::new(kept);
             }
@@ -92,19 +90,9 @@ impl World {
                 Rc::make_mut(&mut issued.siblings).retain(|entry| !version::covers(&expired, entry));
             }
         }
-        if purging == 0 {
-            return;
+        if purging != 0 {
+            self.log_purge(at, key);
         }
-        let value = self.naming.value_noun();
-        let head = format!("Day {}: {}’s tombstone is purged.", self.calendar.today, self.naming.the_key(key));
-        let (text, tone) = match self.replicas_behind(key, self.watch.purged(key)) {
-            0 => (format!("Its grace period is over. No replica has an older {value}."), Tone::Plain),
-            left => (
-                format!("Its grace period is over, but an older {value} is still on {}.", self.naming.nodes(left)),
-                Tone::Bad,
-            ),
-        };
-        self.log_remark(at, head, text, tone, Some(subjects::key(key)));
     }
 
     /// A node drops the hints that are as old as the grace period, because they could bring back a deleted price. It
@@ -116,7 +104,7 @@ impl World {
             Rc::make_mut(&mut hint.versions).retain(|entry| !self.has_expired(entry));
         }
         let (dropped, kept): (Vec<Hint>, Vec<Hint>) = hints.into_iter().partition(|hint| hint.versions.is_empty());
-        if let Some(node) = self.nodes.get_mut(usize::from(holder)) {
+        if let Some(node) = self.node_mut(holder) {
             (node.hints, node.past_hint_window) = (kept, unreachable);
         }
         for hint in dropped {
@@ -148,7 +136,7 @@ impl World {
             }
             (0, _) => (format!("It sends what is missing to {}.", self.naming.nodes(receivers)), Tone::Plain),
             _ => {
-                Rc::make_mut(&mut self.calendar.failed_repairs).push(today);
+                self.observer.note_failed_repair(today);
                 (
                     format!(
                         "It fails for the {}s on {}, which it cannot reach.",
@@ -191,32 +179,5 @@ impl World {
         let is_replaced = |entry: &Entry| !entry.is_tombstone && version::covers(tombstones, entry);
         let is_behind = |node: &&NodeId| self.stored_versions(**node, key).iter().any(is_replaced);
         self.replicas(key).iter().filter(is_behind).fold(0, |set, node| set | 1 << node)
-    }
-
-    /// The replicas that have missed the key's latest delete, and the day on which its tombstone will be purged. `None`
-    /// if no replica has missed it, or if a repair is due before that day.
-    pub fn coming_resurrection(&self, key: KeyId) -> Option<(NodeSet, u32)> {
-        let (settings, today) = (&self.setup.settings, self.calendar.today);
-        let tombstone = *self.watch.newest_acked(key).iter().find(|entry| entry.is_tombstone)?;
-        let deleted_on = self.record(tombstone.value)?.day;
-        let purged_on = deleted_on + settings.grace_days;
-        let behind = self.replicas_behind(key, &[tombstone]);
-        // On the day of the delete, it may still be on its way.
-        let is_coming = deleted_on < today && today < purged_on && !settings.repairs_between(today, purged_on);
-        (is_coming && behind != 0).then_some((behind, purged_on))
-    }
-
-    /// Whether this is a price that an acknowledged delete had replaced, and whose tombstone has been purged.
-    pub fn is_resurrected(&self, key: KeyId, entry: &Entry) -> bool {
-        let had_replaced_it = |tombstone: &Entry| {
-            let was_acknowledged = self.record(tombstone.value).is_some_and(|delete| delete.acked.is_some());
-            was_acknowledged && entry.value < tombstone.value && tombstone.covers(entry)
-        };
-        !entry.is_tombstone && self.watch.purged(key).iter().any(had_replaced_it)
-    }
-
-    pub fn replicas_with_deleted_price(&self, key: KeyId) -> NodeSet {
-        let has_one = |node: &&NodeId| self.stored_versions(**node, key).iter().any(|it| self.is_resurrected(key, it));
-        self.replicas(key).iter().filter(has_one).fold(0, |set, node| set | 1 << node)
     }
 }

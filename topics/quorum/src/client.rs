@@ -1,8 +1,9 @@
 //! Clients: random and requested operations, choosing a coordinator, retries and timeouts.
 
 use crate::model::version;
+use crate::protocol::{CLIENT_GRACE, Due, HOP, Protocol, Written};
 use crate::types::*;
-use crate::world::{CLIENT_GRACE, Due, HOP, World, Written};
+use explainer::impossible;
 use sim::{Micros, SECOND};
 use std::rc::Rc;
 
@@ -14,13 +15,15 @@ pub enum Request {
     Delete,
 }
 
-impl World {
+impl Protocol {
     /// Schedules a client's next random operation. The operations form a Poisson process, so one can begin before
     /// earlier ones have ended.
     pub(super) fn schedule_random_operation(&mut self, at: Micros, client: ClientId) {
         let load = self.setup.settings.load;
         let load_ends = self.setup.settings.capped_load_duration().micros();
-        let Some(random) = self.random.clients.get_mut(usize::from(client)) else { return };
+        let Some(random) = self.random.clients.get_mut(usize::from(client)) else {
+            return impossible!("each client has a random stream");
+        };
         if load == 0 {
             return;
         }
@@ -34,7 +37,9 @@ impl World {
     pub(super) fn invoke_random(&mut self, at: Micros, client: ClientId) {
         let reads = self.setup.settings.read_share.0 as u32;
         let keys = self.setup.replicas.len() as u32;
-        let Some(random) = self.random.clients.get_mut(usize::from(client)) else { return };
+        let Some(random) = self.random.clients.get_mut(usize::from(client)) else {
+            return impossible!("each client has a random stream");
+        };
         let request = if random.below(100) < reads { Request::Read } else { Request::Write };
         let key = random.below(keys) as KeyId;
         self.invoke(at, client, request, key, false);
@@ -86,23 +91,20 @@ impl World {
             missing: 0,
             past_hint_window: 0,
             background_repair_done: false,
-            newest: self.watch.newest(key),
-            newest_acked: self.watch.newest_acked(key),
-            stale: false,
-            missed: 0,
+            freshness: self.watch_invoked(at, key, kind, id),
         };
         self.ops.push_back(Rc::new(op));
         if let Some(client) = self.clients.get_mut(usize::from(client)) {
             client.busy.push(id);
         }
-        self.watch_invoked(at, key, kind, id);
         self.log_invoked(at, id);
         self.request(at, id);
         id
     }
 
     fn request(&mut self, at: Micros, id: OpId) {
-        let Some((client, node, attempt)) = self.op(id).map(|op| (op.client, op.coordinator, op.tried.len())) else {
+        let Some((client, node, attempt)) = self.live_op(id).map(|op| (op.client, op.coordinator, op.tried.len()))
+        else {
             return;
         };
         self.send(at, id, MessageKind::Request, (Place::Client(client), Place::Node(node)), Rc::default());
@@ -148,7 +150,8 @@ impl World {
 
     /// The coordinator refused the connection, so the client tries the next node.
     pub(super) fn try_next(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
+        // The client may have given up meanwhile.
         if op.phase != Phase::Asking || op.completed.is_some() {
             return;
         }
@@ -158,7 +161,7 @@ impl World {
         self.log_refused(at, id, refused, next);
         match next {
             Some(next) => {
-                if let Some(op) = self.op_mut(id) {
+                if let Some(op) = self.live_op_mut(id) {
                     op.coordinator = next;
                 }
                 if let Some(client) = self.clients.get_mut(usize::from(client)) {
@@ -172,7 +175,8 @@ impl World {
 
     /// The client's timeout has passed, so the coordinator must have crashed or cannot be reached.
     pub(super) fn give_up(&mut self, at: Micros, id: OpId, attempt: u8) {
-        let Some(op) = self.op(id) else { return };
+        let Some(op) = self.live_op(id) else { return };
+        // The timer is out of date if the client has its answer, or has turned to another node.
         if op.completed.is_some() || op.tried.len().min(255) as u8 != attempt {
             return;
         }
@@ -188,7 +192,7 @@ impl World {
 
     /// The client receives its coordinator's answer.
     pub(super) fn answered(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.op(id) else { return };
+        let Some(op) = self.live_op(id) else { return };
         if op.completed.is_none()
             && let Some(outcome) = op.outcome
         {
@@ -197,12 +201,13 @@ impl World {
     }
 
     fn complete(&mut self, at: Micros, id: OpId, outcome: Outcome) {
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
+        debug_assert!(op.completed.is_none(), "an operation ends once");
         op.completed = Some(at);
         op.outcome = Some(outcome);
         op.phase = Phase::Done;
         let (client, key, kind, value, versions) = (op.client, op.key, op.kind, op.value, op.versions.clone());
-        let (latency, ok) = (at.saturating_sub(op.invoked).min(u64::from(u32::MAX)) as u32, outcome == Outcome::Ok);
+        let ok = outcome == Outcome::Ok;
         if let Some(client) = self.clients.get_mut(usize::from(client)) {
             client.busy.retain(|busy| *busy != id);
             // Remember the versions read, because the client's next write carries their vector clocks. The results of
@@ -220,34 +225,6 @@ impl World {
             written.acked = ok.then_some(at);
             written.refused = matches!(outcome, Outcome::Unavailable | Outcome::Failed);
         }
-        let stats = &mut self.stats;
-        let counts = match kind {
-            OpKind::Read => (&mut stats.reads, &mut stats.ok_reads, &mut stats.read_latency),
-            OpKind::Write => (&mut stats.writes, &mut stats.ok_writes, &mut stats.write_latency),
-        };
-        *counts.0 += 1;
-        if ok {
-            *counts.1 += 1;
-            counts.2.push(latency);
-        }
-        match outcome {
-            Outcome::Ok => stats.siblings += u64::from(kind == OpKind::Read && versions.len() > 1),
-            Outcome::Timeout => stats.timeouts += 1,
-            Outcome::Unavailable => stats.unavailable += 1,
-            Outcome::Failed => stats.failed += 1,
-        }
-        let before = self.watch.is_broken("linearizable");
-        self.watch_completed(at, id);
-        let clash = !before && self.watch.is_broken("linearizable");
-        // The event that is logged last becomes the caption. For a stale read, the caption should name the version that
-        // the read missed.
-        let stale = self.op(id).is_some_and(|op| op.stale);
-        if clash && stale {
-            self.log_clash(at, id);
-        }
-        self.log_completed(at, id);
-        if clash && !stale {
-            self.log_clash(at, id);
-        }
+        self.observe_completed(at, id);
     }
 }

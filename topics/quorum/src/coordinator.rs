@@ -3,13 +3,14 @@
 use crate::model::entry::{self, Dot, Entry};
 use crate::model::level::Level;
 use crate::model::version::{self, Lamport, Stamp};
+use crate::protocol::{Due, Protocol};
 use crate::settings::{ConflictResolution, ReadRepair, ReplicasAsked};
 use crate::types::*;
-use crate::world::{Due, World};
+use explainer::impossible;
 use sim::Micros;
 use std::rc::Rc;
 
-impl World {
+impl Protocol {
     pub(super) fn dc(&self, node: NodeId) -> usize {
         self.node(node).map_or(0, |node| usize::from(node.dc))
     }
@@ -67,7 +68,8 @@ impl World {
 
     /// The coordinator receives a client's request.
     pub(super) fn coordinate(&mut self, at: Micros, id: OpId, node: NodeId) {
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
+        // The client may have given up meanwhile.
         if op.phase != Phase::Asking || op.completed.is_some() {
             return;
         }
@@ -77,7 +79,7 @@ impl World {
         let alive = targets.iter().fold(0, |set, (target, _)| set | 1 << target);
         let needed = self.needed(kind, key, self.dc(node));
         let past_hint_window = self.node(node).map_or(0, |node| node.past_hint_window);
-        if let Some(op) = self.op_mut(id) {
+        if let Some(op) = self.live_op_mut(id) {
             op.needed = needed;
             op.missing = missing;
             op.past_hint_window = past_hint_window;
@@ -86,7 +88,7 @@ impl World {
         if self.lacking(kind, key, node, alive) > 0 && !self.always_succeeds(kind) {
             return self.decide(at, id, Outcome::Unavailable, Rc::default());
         }
-        if let Some(op) = self.op_mut(id) {
+        if let Some(op) = self.live_op_mut(id) {
             op.phase = Phase::Gathering;
         }
         let expiry = at + self.timeout();
@@ -130,10 +132,12 @@ impl World {
     }
 
     fn send_write(&mut self, at: Micros, id: OpId, by: NodeId, targets: &[(NodeId, Option<NodeId>)]) {
-        let Some(entry) = self.op(id).and_then(|op| self.new_entry(at, op, by)) else { return };
+        let Some(entry) = self.live_op(id).and_then(|op| self.new_entry(at, op, by)) else {
+            return impossible!("a write’s client, coordinator and key exist");
+        };
         let versions: Versions = Rc::new(vec![entry]);
         let asked = targets.iter().fold(0, |set, (target, _)| set | 1 << target);
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
         (op.versions, op.asked, op.waiting) = (versions.clone(), asked, asked);
         let (key, hinted) = (op.key, op.missing & !op.past_hint_window);
         let sent = self.issue(by, key, entry).unwrap_or_else(|| versions.clone());
@@ -153,9 +157,10 @@ impl World {
 
     pub(super) fn acknowledged(&mut self, at: Micros, id: OpId, from: NodeId) {
         let (level, digest) = (self.setup.write_level, false);
+        // An acknowledgement that is late, or from the wrong data centre, does not count.
         let Some(enough) = self.record_reply(at, id, from, level, digest, &Rc::default()) else { return };
         self.log_reply(at, id, from);
-        if enough && let Some(versions) = self.op(id).map(|op| op.versions.clone()) {
+        if enough && let Some(versions) = self.live_op(id).map(|op| op.versions.clone()) {
             self.decide(at, id, Outcome::Ok, versions);
         }
     }
@@ -171,12 +176,12 @@ impl World {
         digest: bool,
         versions: &Versions,
     ) -> Option<bool> {
-        let (key, by) = self.op(id).map(|op| (op.key, op.coordinator))?;
+        let (key, by) = self.live_op(id).map(|op| (op.key, op.coordinator))?;
         let (local, spread, place) = (self.dc(by), self.factors(level, key), self.dc(from));
         // A read of digests needs its one full answer, from whichever data centre.
         let is_surplus =
-            self.op(id).is_some_and(|op| self.has_quorum_in_dc_of(op, from) && (digest || op.digests == 0));
-        let op = self.op_mut(id)?;
+            self.live_op(id).is_some_and(|op| self.has_quorum_in_dc_of(op, from) && (digest || op.digests == 0));
+        let op = self.live_op_mut(id)?;
         let waited = has(op.waiting, from);
         op.waiting &= !(1 << from);
         let is_open = matches!(op.phase, Phase::Gathering | Phase::Comparing);
@@ -203,7 +208,7 @@ impl World {
     }
 
     fn send_read(&mut self, at: Micros, id: OpId, by: NodeId, targets: &[(NodeId, Option<NodeId>)]) {
-        let Some(key) = self.op(id).map(|op| op.key) else { return };
+        let Some(key) = self.live_op(id).map(|op| op.key) else { return };
         let mut order = self.nearest(by, &targets.iter().map(|target| target.0).collect::<Vec<_>>());
         if self.setup.settings.replicas_asked == ReplicasAsked::Needed {
             let enough = self.just_enough(OpKind::Read, key, by, &order);
@@ -212,7 +217,7 @@ impl World {
         let digest = self.setup.settings.digest_reads;
         let asked = set_of(&order);
         let first = order.first().copied();
-        if let Some(op) = self.op_mut(id) {
+        if let Some(op) = self.live_op_mut(id) {
             (op.asked, op.waiting) = (asked, asked);
             op.digests = if digest { asked & !first.map_or(0, |first| 1 << first) } else { 0 };
         }
@@ -241,7 +246,8 @@ impl World {
 
     /// Speculative retry: the read has waited long enough and asks one more replica.
     pub(super) fn speculate(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.op(id).filter(|op| self.may_speculate(op)) else { return };
+        // Most reads have enough answers by now.
+        let Some(op) = self.live_op(id).filter(|op| self.may_speculate(op)) else { return };
         let (by, asked, key) = (op.coordinator, op.asked, op.key);
         let has_value = op.replies.iter().any(|reply| !reply.digest);
         let wants_digest = self.setup.settings.digest_reads && has_value && !op.is_rereading;
@@ -251,8 +257,9 @@ impl World {
         let level = self.setup.read_level;
         let fresh = targets.iter().map(|target| target.0).filter(|node| !has(asked, *node));
         let useful: Vec<NodeId> = fresh.filter(|node| level.counts(self.dc(*node), self.dc(by))).collect();
+        // Every replica that could help may have been asked already.
         let Some(next) = self.nearest(by, &useful).first().copied() else { return };
-        if let Some(op) = self.op_mut(id) {
+        if let Some(op) = self.live_op_mut(id) {
             op.asked |= 1 << next;
             op.waiting |= 1 << next;
             op.digests |= NodeSet::from(wants_digest) << next;
@@ -264,7 +271,7 @@ impl World {
 
     /// The coordinator receives a replica's answer to a read.
     pub(super) fn replied(&mut self, at: Micros, id: OpId, from: NodeId, digest: bool, versions: &Versions) {
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
         if op.decided.is_some() && !digest && op.replies.iter().any(|reply| reply.from == from && reply.digest) {
             // A replica that had sent a digest now sends its versions, which background repair needs.
             if let Some(reply) = op.replies.iter_mut().find(|reply| reply.from == from) {
@@ -276,7 +283,7 @@ impl World {
         let level = self.setup.read_level;
         let enough = self.record_reply(at, id, from, level, digest, versions);
         self.log_reply(at, id, from);
-        let Some(op) = self.op(id) else { return };
+        let Some(op) = self.live_op(id) else { return };
         let whole = op.replies.iter().any(|reply| reply.counted && !reply.digest);
         match enough {
             Some(true) if whole => self.compare_digests(at, id),
@@ -288,9 +295,9 @@ impl World {
     /// for the versions themselves.
     fn compare_digests(&mut self, at: Micros, id: OpId) {
         let uses_digests = self.setup.settings.digest_reads;
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
         let mut counted = op.replies.iter().filter(|reply| reply.counted);
-        let Some(first) = counted.next() else { return };
+        let Some(first) = counted.next() else { return impossible!("enough answers are at least one") };
         if !uses_digests || op.is_rereading || counted.all(|reply| look_alike(&reply.versions, &first.versions)) {
             return self.reconcile(at, id);
         }
@@ -313,9 +320,9 @@ impl World {
 
     /// Merges the answers into what the read returns: the newest version, or all siblings.
     fn reconcile(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.op(id) else { return };
+        let Some(op) = self.live_op(id) else { return };
         let counted = || op.replies.iter().filter(|reply| reply.counted);
-        let Some(first) = counted().next() else { return };
+        let Some(first) = counted().next() else { return impossible!("enough answers are at least one") };
         let mut merged = first.versions.clone();
         for reply in counted().filter(|reply| reply.versions != merged).map(|reply| &reply.versions).collect::<Vec<_>>()
         {
@@ -330,7 +337,7 @@ impl World {
         }
         let dead = set_of(replicas) & self.considered_dead_by(op.coordinator);
         let Some(quorum) = self.quorum_to_repair(op, dead) else {
-            if let Some(op) = self.op_mut(id) {
+            if let Some(op) = self.live_op_mut(id) {
                 op.missing = dead;
             }
             return self.decide(at, id, Outcome::Unavailable, Rc::default());
@@ -340,7 +347,7 @@ impl World {
         }
         let stale = quorum & (stale | !op.counted);
         let others = set_of(replicas) & !quorum & !dead;
-        if let Some(op) = self.op_mut(id) {
+        if let Some(op) = self.live_op_mut(id) {
             op.phase = Phase::Repairing;
             op.repairs_needed = stale.count_ones() as u8;
             op.versions = merged;
@@ -367,19 +374,20 @@ impl World {
     }
 
     fn send_repairs(&mut self, at: Micros, id: OpId, nodes: NodeSet) {
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
         op.repairing |= nodes;
         let by = op.coordinator;
         let versions = op.versions.clone();
         for node in members(nodes) {
-            self.stats.repairs += 1;
+            self.observer.count_repair();
             self.send(at, id, MessageKind::Repair, (Place::Node(by), Place::Node(node)), versions.clone());
         }
     }
 
     /// A repair that is not confirmed in time also goes to the replicas outside the read's quorum, as in Cassandra.
     pub(super) fn repair_others(&mut self, at: Micros, id: OpId, mut others: NodeSet) {
-        let Some(op) = self.op(id).filter(|op| op.phase == Phase::Repairing) else { return };
+        // The repair may have been confirmed, or the read have timed out.
+        let Some(op) = self.live_op(id).filter(|op| op.phase == Phase::Repairing) else { return };
         if self.is_local(OpKind::Read) {
             others &= self.nodes_of_dc(self.dc(op.coordinator));
         }
@@ -391,7 +399,7 @@ impl World {
 
     /// A replica confirms a blocking read repair. The read needs one confirmation for each stale answer that counted.
     pub(super) fn repaired(&mut self, at: Micros, id: OpId, from: NodeId) {
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
         op.repairing &= !(1 << from);
         op.repairs_needed = op.repairs_needed.saturating_sub(1);
         if op.phase == Phase::Repairing && op.repairs_needed == 0 {
@@ -403,7 +411,8 @@ impl World {
 
     /// Records the outcome of an operation and sends the coordinator's response to the client.
     fn decide(&mut self, at: Micros, id: OpId, outcome: Outcome, versions: Versions) {
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
+        debug_assert!(op.decided.is_none(), "a coordinator decides once");
         (op.decided, op.outcome, op.phase) = (Some(at), Some(outcome), Phase::Answering);
         if op.kind == OpKind::Read {
             op.versions = versions.clone();
@@ -419,7 +428,7 @@ impl World {
     /// (`late`).
     fn repair_in_background(&mut self, at: Micros, id: OpId, late: bool) {
         let background = self.setup.settings.read_repair == ReadRepair::Background;
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
         let over = op.waiting == 0 || late;
         if op.background_repair_done
             || op.kind != OpKind::Read
@@ -434,7 +443,7 @@ impl World {
             op.background_repair_done = true;
             return;
         }
-        let Some(op) = self.op(id) else { return };
+        let Some(op) = self.live_op(id) else { return };
         let mut merged = op.versions.clone();
         for reply in op.replies.iter().filter(|reply| !reply.digest) {
             if reply.versions != merged {
@@ -445,7 +454,7 @@ impl World {
         let unseen = op.replies.iter().filter(|reply| reply.digest && reply.versions != merged);
         let unseen: Vec<NodeId> = unseen.map(|reply| reply.from).collect();
         if !unseen.is_empty() && !late {
-            if let Some(op) = self.op_mut(id) {
+            if let Some(op) = self.live_op_mut(id) {
                 op.waiting |= unseen.iter().fold(0, |set, node| set | 1 << node);
             }
             for node in unseen {
@@ -457,11 +466,11 @@ impl World {
         let replicas = self.replicas(op.key);
         let stale = op.replies.iter().filter(|reply| !reply.digest && reply.versions != merged);
         let stale: Vec<NodeId> = stale.map(|reply| reply.from).filter(|node| replicas.contains(node)).collect();
-        if let Some(op) = self.op_mut(id) {
+        if let Some(op) = self.live_op_mut(id) {
             op.background_repair_done = true;
         }
         for node in &stale {
-            self.stats.repairs += 1;
+            self.observer.count_repair();
             self.send(at, id, MessageKind::Repair, (Place::Node(by), Place::Node(*node)), merged.clone());
         }
         if !stale.is_empty() {
@@ -471,10 +480,11 @@ impl World {
 
     /// The coordinator's timeout has passed.
     pub(super) fn expire(&mut self, at: Micros, id: OpId) {
-        let Some(op) = self.op(id) else { return };
+        let Some(op) = self.live_op(id) else { return };
         let (by, kind, key, waiting) = (op.coordinator, op.kind, op.key, op.waiting);
         let unhinted = op.past_hint_window | 1 << by;
         let sent = op.messages.iter().find(|message| message.is_write()).map(|message| message.versions.clone());
+        // A crash has taken the timer with it.
         if matches!(op.phase, Phase::Orphaned) || !self.is_up(by) || kind == OpKind::Write && op.is_forgotten {
             return;
         }
@@ -490,7 +500,7 @@ impl World {
                     // replaced.
                     let meant = |node: NodeId| match self.replicas(key).contains(&node) {
                         true => Some(node),
-                        false => self.op(id)?.messages.iter().find_map(|message| match message.kind {
+                        false => self.live_op(id)?.messages.iter().find_map(|message| match message.kind {
                             MessageKind::HintedWrite(owner) if message.to == Place::Node(node) => Some(owner),
                             _ => None,
                         }),
@@ -509,7 +519,7 @@ impl World {
                     let Place::Node(to) = message.to else { return false };
                     message.kind == MessageKind::Read && has(waiting, to) && message.sent >= since
                 };
-                if self.op(id).is_some_and(|op| op.messages.iter().any(reads)) {
+                if self.live_op(id).is_some_and(|op| op.messages.iter().any(reads)) {
                     return;
                 }
                 self.repair_in_background(at, id, true);

@@ -1,10 +1,10 @@
 //! Messages that are slow on purpose: those that the reader holds up, and those of the worst case.
 
+use crate::protocol::{Due, Protocol};
 use crate::settings::MessageDelays;
 use crate::subjects;
 use crate::types::*;
-use crate::world::{Due, World};
-use explainer::Tone;
+use explainer::{Tone, impossible};
 use sim::{MS, Micros};
 
 /// How long a write is held up.
@@ -28,7 +28,7 @@ pub struct Hold {
     since: Micros,
 }
 
-impl World {
+impl Protocol {
     /// The writes on their way to a node that have not been held up: each one's operation, and its index in that.
     pub(crate) fn holdable(&self, node: NodeId) -> Vec<(OpId, u16)> {
         let write = |(_, due): (Micros, &Due)| {
@@ -53,7 +53,8 @@ impl World {
         }
         self.queue.retain(|_, due| !matches!(due, Due::Arrive(id, index) if writes.contains(&(*id, *index))));
         for (op, index) in writes {
-            let Some(message) = self.op_mut(op).and_then(|op| op.messages.get_mut(usize::from(index))) else {
+            let Some(message) = self.live_op_mut(op).and_then(|op| op.messages.get_mut(usize::from(index))) else {
+                impossible!("a message on its way is kept");
                 continue;
             };
             message.arrives += HOLD;

@@ -5,16 +5,18 @@ mod agenda;
 mod calendar;
 mod client;
 mod coordinator;
-mod event_texts;
 mod faults;
 mod holding;
 mod import;
+mod invariant;
 mod listing;
 pub mod model;
 mod naming;
 mod network;
+mod observer;
 mod picture;
 mod promise;
+mod protocol;
 mod readouts;
 mod replica;
 #[cfg(not(target_arch = "wasm32"))]
@@ -26,7 +28,6 @@ mod subjects;
 #[cfg(test)]
 mod tests;
 mod types;
-mod watch;
 mod world;
 
 pub use import::Mixture;

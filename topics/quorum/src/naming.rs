@@ -2,9 +2,9 @@
 
 use crate::model::entry::Entry;
 use crate::picture::looks::person_colour;
+use crate::protocol::Protocol;
 use crate::settings::Settings;
 use crate::types::{ClientId, KeyId, NodeId, NodeSet, Value, letter, members};
-use crate::world::World;
 use explainer::words::{capitalised, listed};
 use explainer::{NameGroup, Names, ShortNames};
 use sketch::{Product, Sketch, Text};
@@ -195,7 +195,7 @@ pub fn found(versions: &[Entry]) -> &[Entry] {
     if versions.iter().all(|entry| entry.is_tombstone) { &[] } else { versions }
 }
 
-impl World {
+impl Protocol {
     pub fn is_delete(&self, value: Value) -> bool {
         self.record(value).is_some_and(|written| written.is_delete)
     }

@@ -1,7 +1,7 @@
 //! The network: message delays and losses, partitions, and failure detection.
 
+use crate::protocol::{DIGEST, Due, HEADER, HOP, Protocol, TREE, VALUE};
 use crate::types::*;
-use crate::world::{DIGEST, Due, HEADER, HOP, TREE, VALUE, World};
 use sim::Micros;
 use sim::random::{Stream, stream};
 use std::hash::{Hash, Hasher};
@@ -54,7 +54,7 @@ fn as_node(place: Place) -> Option<NodeId> {
     }
 }
 
-impl World {
+impl Protocol {
     pub(super) fn node(&self, id: NodeId) -> Option<&Node> {
         self.nodes.get(usize::from(id))
     }
@@ -146,8 +146,7 @@ impl World {
         };
         let bytes = HEADER + payload;
         if wire {
-            self.stats.messages += 1;
-            self.stats.bytes += u64::from(bytes);
+            self.observer.count_message(bytes);
         }
         let clock = self.advance_clock(from, 0);
         Message {
@@ -168,10 +167,10 @@ impl World {
 
     /// Sends a message of an operation.
     pub(super) fn send(&mut self, at: Micros, id: OpId, kind: MessageKind, way: (Place, Place), versions: Versions) {
-        let Some(key) = self.op(id).map(|op| op.key) else { return };
+        let Some(key) = self.live_op(id).map(|op| op.key) else { return };
         let message = self.message(at, Some(id), kind, way, key, versions);
         let lands = message.lost.is_none().then_some(message.arrives);
-        let Some(op) = self.op_mut(id) else { return };
+        let Some(op) = self.live_op_mut(id) else { return };
         let place = op.messages.len() as u16;
         op.messages.push(Message { is_reread: op.is_rereading, ..message });
         if let Some(arrives) = lands {
@@ -208,7 +207,8 @@ impl World {
 
     /// Delivers a message of an operation. Returns `None` if it was lost or discarded, or its receiver is down.
     pub(super) fn deliver(&mut self, at: Micros, id: OpId, place: u16) -> Option<Message> {
-        let op = self.op_mut(id)?;
+        let op = self.live_op_mut(id)?;
+        debug_assert!(op.pending > 0 && usize::from(place) < op.messages.len(), "each message is kept and counted");
         op.pending = op.pending.saturating_sub(1);
         let message = op.messages.get(usize::from(place))?.clone();
         if message.lost.is_some() {
@@ -220,7 +220,7 @@ impl World {
             self.log_discarded(at, id, &message);
         }
         if is_down || is_discarded {
-            if let Some(message) = self.op_mut(id).and_then(|op| op.messages.get_mut(usize::from(place))) {
+            if let Some(message) = self.live_op_mut(id).and_then(|op| op.messages.get_mut(usize::from(place))) {
                 message.lost = Some(at);
             }
             if message.kind == MessageKind::Request {
@@ -239,6 +239,7 @@ impl World {
     }
 
     pub(super) fn deliver_in_background(&mut self, at: Micros, id: u32) -> Option<Message> {
+        // A message that a partition has caught may be forgotten before its time of arrival.
         let index = id.checked_sub(self.first_background_id)? as usize;
         let message = Message::clone(self.background.get(index)?);
         if message.lost.is_some() {
@@ -254,19 +255,13 @@ impl World {
 
     /// Marks every in-flight message that crosses a new partition as lost.
     pub(super) fn lose_cut_messages(&mut self, at: Micros) {
-        let caught =
-            |world: &World, message: &Message| message.flying(at) && world.cut_between(message.from, message.to);
+        let caught = |protocol: &Protocol, message: &Message| {
+            message.flying(at) && protocol.cut_between(message.from, message.to)
+        };
         for i in 0..self.ops.len() {
-            let Some(op) = self.ops.get(i) else { continue };
-            let hit: Vec<usize> =
-                (0..op.messages.len()).filter(|m| op.messages.get(*m).is_some_and(|m| caught(self, m))).collect();
-            if hit.is_empty() {
-                continue;
-            }
-            let Some(op) = self.ops.get_mut(i).map(Rc::make_mut) else { continue };
-            for place in hit {
-                if let Some(message) = op.messages.get_mut(place) {
-                    message.lost = Some(at);
+            for place in 0..self.ops[i].messages.len() {
+                if caught(self, &self.ops[i].messages[place]) {
+                    Rc::make_mut(&mut self.ops[i]).messages[place].lost = Some(at);
                 }
             }
         }
@@ -312,7 +307,7 @@ impl World {
         let n = self.nodes.len() as NodeId;
         for id in 0..n {
             let unreachable = self.unreachable_from(id);
-            if let Some(node) = self.nodes.get_mut(usize::from(id)) {
+            if let Some(node) = self.node_mut(id) {
                 node.past_hint_window &= unreachable;
             }
         }
@@ -360,7 +355,7 @@ impl World {
         // Log a single event when several nodes mark the same peers as dead at the same time.
         let mut announced: Vec<(NodeSet, NodeSet)> = Vec::new();
         for a in 0..self.nodes.len() as NodeId {
-            let Some(node) = self.nodes.get_mut(usize::from(a)).filter(|node| node.up) else { continue };
+            let Some(node) = self.node_mut(a).filter(|node| node.up) else { continue };
             let silent = node.silent.iter().enumerate().filter(|(_, since)| since.is_some_and(|it| it <= silent_since));
             let dead = silent.fold(0, |set, (peer, _)| set | 1 << peer);
             let fresh = dead & !node.dead;
@@ -377,10 +372,12 @@ impl World {
 
     /// Node `a` receives the first heartbeat from node `b` after a silence.
     pub(super) fn heard_again(&mut self, at: Micros, a: NodeId, b: NodeId) {
+        // The heartbeat is lost if contact has broken again.
         if !self.reaches(b, a) {
             return;
         }
-        let Some(node) = self.nodes.get_mut(usize::from(a)).filter(|node| has(node.dead, b)) else { return };
+        // After a short silence, the peer was never considered dead.
+        let Some(node) = self.node_mut(a).filter(|node| has(node.dead, b)) else { return };
         node.dead &= !(1 << b);
         if self.nodes.iter().all(|node| !has(node.dead, b)) {
             self.log_heard(at, b);
@@ -389,7 +386,7 @@ impl World {
     }
 
     pub(super) fn restarted(&mut self, at: Micros, id: NodeId) {
-        let Some(node) = self.nodes.get_mut(usize::from(id)) else { return };
+        let Some(node) = self.node_mut(id) else { return };
         node.dead = 0;
         node.silent.iter_mut().for_each(|silent| *silent = None);
         // Only the hints on its disk tell the node for how long a peer has been away.

@@ -1,8 +1,8 @@
 //! What the consistency levels promise. The picture, the words and the readouts all take these numbers from here.
 
 use crate::model::level::{self, Level};
+use crate::protocol::Protocol;
 use crate::types::*;
-use crate::world::World;
 use explainer::words::count;
 
 /// The nodes from which a write's set and a read's set are both drawn.
@@ -47,7 +47,7 @@ pub enum Promise {
     Refused(OpKind),
 }
 
-impl World {
+impl Protocol {
     /// The worst case for a write and a read of a key, given the data centres of their coordinators.
     pub fn overlap(&self, key: KeyId, writer_dc: usize, reader_dc: usize) -> Overlap {
         let (write, read, spread) = (self.setup.write_level, self.setup.read_level, self.replicas_per_dc(key));

@@ -2,15 +2,16 @@
 
 use crate::model::merkle::{self, Merkle};
 use crate::model::version;
+use crate::protocol::{Due, HINT_INTERVAL, Protocol};
 use crate::types::*;
-use crate::world::{Due, HINT_INTERVAL, World};
+use explainer::impossible;
 use sim::{Micros, digest};
 use std::rc::Rc;
 
 /// The depth of the Merkle trees. They have 16 leaves, one for each key.
 const DEPTH: u8 = 4;
 
-impl World {
+impl Protocol {
     /// The versions that a node returns for a read: its stored versions, plus any hints it accepted in a sloppy quorum.
     pub(super) fn readable_versions(&self, node: NodeId, key: KeyId) -> Versions {
         let Some(node) = self.node(node) else { return Rc::default() };
@@ -24,7 +25,10 @@ impl World {
     /// Merges versions into a node's store. Returns whether the store changed.
     pub(super) fn merge_into_store(&mut self, at: Micros, node: NodeId, key: KeyId, versions: &Versions) -> bool {
         let held = self.nodes.get_mut(usize::from(node)).and_then(|node| node.store.get_mut(usize::from(key)));
-        let Some(held) = held else { return false };
+        let Some(held) = held else {
+            impossible!("each node has a place for each key");
+            return false;
+        };
         if versions.iter().all(|version| version::covers(held, version)) {
             return false;
         }
@@ -52,11 +56,11 @@ impl World {
 
     /// A node receives a read and answers it.
     pub(super) fn answer_read(&mut self, at: Micros, id: OpId, request: &Message, from: NodeId, to: NodeId) {
-        let Some(key) = self.op(id).map(|op| op.key) else { return };
+        let Some(key) = self.live_op(id).map(|op| op.key) else { return };
         let held = self.readable_versions(to, key);
         let kind = if request.kind == MessageKind::DigestRead { MessageKind::Digest } else { MessageKind::Response };
         self.send(at, id, kind, (Place::Node(to), Place::Node(from)), held);
-        if let Some(response) = self.op_mut(id).and_then(|op| op.messages.last_mut()) {
+        if let Some(response) = self.live_op_mut(id).and_then(|op| op.messages.last_mut()) {
             response.is_reread = request.is_reread;
         }
     }
@@ -72,8 +76,8 @@ impl World {
         versions: &Versions,
         stand_in: bool,
     ) {
-        let Some(node) = self.nodes.get_mut(usize::from(holder)) else { return };
-        self.stats.hints += 1;
+        self.observer.count_hint();
+        let Some(node) = self.node_mut(holder) else { return };
         match node.hints.iter_mut().find(|hint| hint.owner == owner && hint.key == key) {
             Some(hint) => {
                 if version::merge_all(Rc::make_mut(&mut hint.versions), versions) {
@@ -87,7 +91,7 @@ impl World {
                 self.log_hint(at, holder, owner, key, stand_in);
             }
         }
-        if let Some(node) = self.nodes.get_mut(usize::from(holder)).filter(|node| !node.replaying) {
+        if let Some(node) = self.node_mut(holder).filter(|node| !node.replaying) {
             node.replaying = true;
             self.queue.schedule(at + HINT_INTERVAL, Due::Replay(holder));
         }
@@ -103,7 +107,7 @@ impl World {
     /// when the node hears from a replica again.
     pub(super) fn replay(&mut self, at: Micros, holder: NodeId, now: bool) {
         let patience = self.timeout().max(HINT_INTERVAL);
-        let Some(node) = self.nodes.get_mut(usize::from(holder)) else { return };
+        let Some(node) = self.node_mut(holder) else { return };
         if !now {
             node.replaying = false;
         }
@@ -119,7 +123,7 @@ impl World {
                 self.send_in_background(at, MessageKind::Replay, (holder, owner), key, versions, Rc::new([]));
             }
         }
-        if let Some(node) = self.nodes.get_mut(usize::from(holder))
+        if let Some(node) = self.node_mut(holder)
             && !node.hints.is_empty()
             && !node.replaying
         {
@@ -129,7 +133,9 @@ impl World {
     }
 
     pub(super) fn handle_background(&mut self, at: Micros, message: &Message, leaves: &Rc<[u64]>) {
-        let (Place::Node(from), Place::Node(to)) = (message.from, message.to) else { return };
+        let (Place::Node(from), Place::Node(to)) = (message.from, message.to) else {
+            return impossible!("clients get no hints and no trees");
+        };
         match message.kind {
             MessageKind::Replay => {
                 let fresh = self.merge_into_store(at, to, message.key, &message.versions);
@@ -138,8 +144,8 @@ impl World {
                 self.send_in_background(at, MessageKind::ReplayAck, (to, from), message.key, versions, Rc::new([]));
             }
             MessageKind::ReplayAck => {
-                self.stats.replays += 1;
-                if let Some(node) = self.nodes.get_mut(usize::from(to)) {
+                self.observer.count_replay();
+                if let Some(node) = self.node_mut(to) {
                     // If newer versions were added to a hint after it was sent, the hint is kept and sent again.
                     let same = |hint: &Hint| hint.owner == from && hint.key == message.key;
                     node.hints.retain(|hint| !same(hint) || hint.versions != message.versions);
@@ -149,7 +155,7 @@ impl World {
             MessageKind::Merkle => self.compare_trees(at, from, to, leaves),
             MessageKind::Stream => {
                 self.merge_into_store(at, to, message.key, &message.versions);
-                self.stats.streamed += message.versions.len() as u64;
+                self.observer.count_streamed(message.versions.len());
                 let mine = self.stored_versions(to, message.key);
                 // A non-empty `leaves` means that the sender wants a reply. Send the merged versions back if they
                 // differ from the sender's.
@@ -157,7 +163,7 @@ impl World {
                     self.send_in_background(at, MessageKind::Stream, (to, from), message.key, mine, Rc::new([]));
                 }
             }
-            _ => {}
+            _ => impossible!("every other message belongs to an operation"),
         }
     }
 
@@ -186,7 +192,7 @@ impl World {
             theirs.update(position(*key), 0, leaves.get(usize::from(*key)).copied().unwrap_or(0));
             mine.update(position(*key), 0, hash_of(*key, &self.stored_versions(to, *key)));
         }
-        let Some(found) = merkle::diff(&theirs, &mine) else { return };
+        let Some(found) = merkle::diff(&theirs, &mine) else { return impossible!("both trees have the same depth") };
         let differ: Vec<KeyId> =
             shared.into_iter().filter(|key| found.leaves.contains(&theirs.leaf(position(*key)))).collect();
         self.log_compared(at, from, to, &differ, &found);

@@ -238,7 +238,7 @@ impl Grid {
             self.cell_run = Some((world, next, acted));
             return None;
         }
-        let stats = &world.stats;
+        let stats = world.stats();
         let p99 = |kind: OpKind| {
             let list = match kind {
                 OpKind::Read => &stats.read_latency,

@@ -1,8 +1,8 @@
 //! Text output for the cluster: names, status descriptions, and the picture's alt text.
 
-use crate::event_texts::kind_text;
 use crate::import::{self, Data};
 use crate::naming::{self, found};
+use crate::observer::event_texts::kind_text;
 use crate::picture::{drawn_nodes, highlight, looks};
 use crate::settings::MessageDelays;
 use crate::types::*;
@@ -13,8 +13,20 @@ use explainer::words::milliseconds_number;
 use explainer::{NameGroup, Subjects, Tone, grouped};
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        Node = "node",
+        Client = "client",
+        Key = "key",
+        Op = "op",
+        Message = "message",
+        Check = "check",
+        Set = "set",
+    }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["node", "client", "key", "op", "message", "check", "set"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
     const NAME_GROUPS: &'static [&'static str] = &naming::GROUPS;
     const SHOP_WORDS: &'static [&'static str] = &["mug", "shirt", "lamp", "product", "price", "$"];
 
@@ -94,10 +106,12 @@ impl Subjects for World {
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        match subject.kind {
-            "client" => Some(looks::person_colour(subject.id.checked_sub(1)? as ClientId)),
-            "op" | "message" => highlight::op_of(self, subject).map(|op| looks::colour(op.kind, op.client)),
-            "set" => SETS.get(subject.id.checked_sub(1)? as usize).map(|set| set.1),
+        match SubjectKind::of(subject)? {
+            SubjectKind::Client => Some(looks::person_colour(subject.id.checked_sub(1)? as ClientId)),
+            SubjectKind::Op | SubjectKind::Message => {
+                highlight::op_of(self, subject).map(|op| looks::colour(op.kind, op.client))
+            }
+            SubjectKind::Set => SETS.get(subject.id.checked_sub(1)? as usize).map(|set| set.1),
             _ => None,
         }
     }
@@ -172,15 +186,17 @@ impl World {
 
     fn plain_name(&self, subject: Subject) -> Option<String> {
         let index = subject.id.checked_sub(1)?;
-        match subject.kind {
-            "node" => {
+        match SubjectKind::of(subject)? {
+            SubjectKind::Node => {
                 ((index as usize) < self.nodes.len()).then(|| format!("node {}", self.naming.node(index as NodeId)))
             }
-            "client" => ((index as usize) < self.clients.len()).then(|| self.naming.client(index as ClientId)),
-            "key" => ((index as usize) < self.setup.replicas.len()).then(|| self.naming.key(index as KeyId)),
-            "set" => SETS.get(index as usize).map(|set| set.0.into()),
+            SubjectKind::Client => {
+                ((index as usize) < self.clients.len()).then(|| self.naming.client(index as ClientId))
+            }
+            SubjectKind::Key => ((index as usize) < self.setup.replicas.len()).then(|| self.naming.key(index as KeyId)),
+            SubjectKind::Set => SETS.get(index as usize).map(|set| set.0.into()),
             // Name an operation even before it starts, because a URL may already refer to it.
-            "op" => (subject.id <= 10_000_000).then(|| match self.op(index) {
+            SubjectKind::Op => (subject.id <= 10_000_000).then(|| match self.op(index) {
                 Some(op) => format!("operation {}: {}", subject.id, self.op_text(op)),
                 None => format!("operation {}", subject.id),
             }),
@@ -190,8 +206,8 @@ impl World {
 
     fn plain_state(&self, subject: Subject) -> Option<String> {
         let index = subject.id.checked_sub(1)?;
-        match subject.kind {
-            "node" => {
+        match SubjectKind::of(subject)? {
+            SubjectKind::Node => {
                 let node = self.nodes.get(index as usize)?;
                 let held = self.contents_text(node);
                 let hints = match node.hints.len() {
@@ -207,7 +223,7 @@ impl World {
                 };
                 Some(format!("{}{held}{hints}{slow}{dead}", if node.up { "" } else { "down; " }))
             }
-            "client" => {
+            SubjectKind::Client => {
                 let client = self.clients.get(index as usize)?;
                 Some(match client.busy.len() {
                     0 => format!("beside {}, waits for nothing", self.naming.node(client.home)),
@@ -215,11 +231,11 @@ impl World {
                     n => format!("waits for {n} responses"),
                 })
             }
-            "set" => {
+            SubjectKind::Set => {
                 let [write, read] = [OpKind::Write, OpKind::Read].map(|it| self.latest(it).map_or(0, |op| op.counted));
                 [write, read, write & read].get(index as usize).map(|set| self.naming.nodes(*set))
             }
-            "key" => {
+            SubjectKind::Key => {
                 let key = index as KeyId;
                 let hold = self.replicas(key).iter().map(|node| {
                     let held = self.node(*node).and_then(|node| node.store.get(usize::from(key)));
@@ -231,7 +247,7 @@ impl World {
                 });
                 Some(hold.collect::<Vec<_>>().join(", "))
             }
-            "op" => {
+            SubjectKind::Op => {
                 let op = self.op(index)?;
                 let by = self.naming.node(op.coordinator);
                 Some(match (op.phase, op.outcome) {
@@ -264,18 +280,18 @@ impl World {
 }
 
 pub fn node(id: NodeId) -> Subject {
-    Subject { kind: "node", id: u32::from(id) + 1 }
+    SubjectKind::Node.subject(u32::from(id) + 1)
 }
 
 pub fn client(id: ClientId) -> Subject {
-    Subject { kind: "client", id: u32::from(id) + 1 }
+    SubjectKind::Client.subject(u32::from(id) + 1)
 }
 
 /// The `Subject` (hover or follow target) for an operation. Subject ids start at 1, while `OpId`s start at 0.
 pub fn op(id: OpId) -> Subject {
-    Subject { kind: "op", id: id + 1 }
+    SubjectKind::Op.subject(id + 1)
 }
 
 pub fn key(id: KeyId) -> Subject {
-    Subject { kind: "key", id: u32::from(id) + 1 }
+    SubjectKind::Key.subject(u32::from(id) + 1)
 }

@@ -2,6 +2,7 @@
 
 use crate::import::Data;
 use crate::settings::Setting;
+use crate::subjects::SubjectKind;
 use crate::world::World;
 use crate::*;
 use draw::scene::{Scene, Shape, Stroke, Subject, Token};
@@ -254,7 +255,11 @@ fn a_message_is_found_by_its_subject() {
     player.seek(5_000);
     let view = View::sized(860.0, 560.0);
     let on = |scene: &Scene| -> Vec<Subject> {
-        scene.hits().filter_map(|(_, hit)| hit.subject).filter(|subject| subject.kind == "message").collect()
+        scene
+            .hits()
+            .filter_map(|(_, hit)| hit.subject)
+            .filter(|subject| SubjectKind::Message.includes(*subject))
+            .collect()
     };
     let flying = on(&player.scene(&view));
     let drawn = on(&player.diagram(&view).expect("there is an operation"));
@@ -298,7 +303,8 @@ fn lit_clients(player: &mut Box<dyn Player>, word: &str) -> Vec<u32> {
         frames.iter().map(|it| it.bounds()).any(|it| (it.0..it.2).contains(&x) && (it.1..it.3).contains(&y))
     };
     let lit = scene.hits().filter(|(shape, _)| is_framed(shape.bounds())).filter_map(|(_, hit)| hit.subject);
-    let mut ids = Vec::from_iter(lit.filter(|subject| subject.kind == "client").map(|subject| subject.id));
+    let mut ids =
+        Vec::from_iter(lit.filter(|subject| SubjectKind::Client.includes(*subject)).map(|subject| subject.id));
     ids.sort_unstable();
     ids.dedup();
     ids

@@ -1,6 +1,7 @@
 //! The data of the simulated key–value store. The picture depends only on this data and on the time.
 
 use crate::model::entry::Entry;
+use crate::observer::{Freshness, Sealed};
 use sim::Micros;
 use std::rc::Rc;
 
@@ -205,14 +206,7 @@ pub struct Op {
     pub past_hint_window: NodeSet,
     /// Whether background read repair has ended, or was not needed.
     pub background_repair_done: bool,
-    /// The most recently started write to this key that was acknowledged before this operation began; 0 if none.
-    pub newest: Value,
-    /// The newest acknowledged versions of the key at the time when the operation began.
-    pub newest_acked: Versions,
-    /// Whether this successful read missed a newer write (`missed`) that was acknowledged before the read began. A
-    /// write is newer if it has a later timestamp, or began after the returned version was acknowledged.
-    pub stale: bool,
-    pub missed: Value,
+    pub freshness: Sealed<Freshness>,
 }
 
 /// A write that a node keeps for a replica that could not be reached.

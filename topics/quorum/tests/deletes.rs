@@ -4,7 +4,7 @@ use super::quorum_cases::{answer, broken, disks, hints, op, run};
 use crate::World;
 use crate::settings::Action;
 use crate::tests::{open, words};
-use explainer::{Actions, Readouts, Verdict, View};
+use explainer::{Actions, Readouts, Simulation, Verdict, View};
 use sim::MS;
 
 /// C misses the delete on day 0, and is back at once. Then a month passes, and Ben reads.
@@ -79,7 +79,7 @@ fn a_replica_that_was_down_for_the_whole_grace_period_must_come_back_empty() {
     for (comeback, left) in [("restart(3)", "$8"), ("wipe(3)", "nothing")] {
         let story = [&MISSED[..3], &[(110, "wait(12)"), (400, comeback), (410, "wait(7)")]].concat();
         let world = run("deletes=on&schedule=7", &story, 900);
-        assert_eq!(*world.calendar.failed_repairs, [7]);
+        assert_eq!(world.failed_repairs(), [7]);
         assert_eq!(disks(&world)[..3], [left; 3]);
     }
 }
@@ -108,9 +108,9 @@ fn the_days_are_over_before_the_next_action_however_slow_the_network() {
                 format!("deletes=on&schedule=14&rf=3&dcs={centres}&far={far}&wl={level}&rl={level}&{others}");
             let world = run(&settings, LESSON, 20_000);
             assert_eq!((world.record(2).map(|it| it.day), answer(&world, 3)), (Some(1), "$8".into()), "{settings}");
-            let repair = world.events.iter().find(|it| it.head.starts_with("Day 14")).expect("a repair");
+            let repair = world.events().iter().find(|it| it.head.starts_with("Day 14")).expect("a repair");
             assert!(repair.at < op(&world, 3).invoked && broken(&world, "stays-deleted"), "{settings}");
-            assert_eq!(world.stats.hints, 0, "a replica that never failed needs no hint: {settings}");
+            assert_eq!(world.stats().hints, 0, "a replica that never failed needs no hint: {settings}");
             assert!(!theory(&world).contains("in theory there are none"), "{settings}");
         }
     }
@@ -119,7 +119,7 @@ fn the_days_are_over_before_the_next_action_however_slow_the_network() {
 #[test]
 fn a_hint_is_handed_over_once_as_days_pass() {
     let world = run("deletes=on&hints=on&dcs=2&rf=3&wl=one&timeout=2000", &MISSED[..5], 5_000);
-    assert_eq!((world.stats.hints, world.stats.replays), (1, 1));
+    assert_eq!((world.stats().hints, world.stats().replays), (1, 1));
 }
 
 #[test]

@@ -96,9 +96,9 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
         assert!(least > 0 || !picture.contains("so the read meets") && !described.contains("always"), "{context}");
         let theory = world.readouts().into_iter().find(|it| it.key == "stale").expect("a readout").label;
         assert!(least > 0 || !theory.contains("there are none"), "{theory} {context}");
-        assert!(least == 0 || !read.stale && !picture.contains("by luck"), "{context}");
+        assert!(least == 0 || !world.is_stale(read) && !picture.contains("by luck"), "{context}");
         sure += u32::from(least > 0);
-        stale += u32::from(read.stale);
+        stale += u32::from(world.is_stale(read));
     }
     assert!(sure > 100 && stale > 20, "{sure} and {stale}");
 }

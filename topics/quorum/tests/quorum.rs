@@ -145,7 +145,7 @@ proptest! {
         for event in World::events(&once) {
             prop_assert!(!event.head.is_empty() && !event.text.is_empty());
         }
-        let stats = &once.stats;
+        let stats = once.stats();
         prop_assert_eq!(stats.finished(), stats.ok_reads + stats.ok_writes + stats.timeouts + stats.unavailable + stats.failed);
         prop_assert_eq!(stats.ok_reads, stats.read_latency.len() as u64);
         prop_assert!(stats.stale <= stats.ok_reads);
@@ -184,7 +184,7 @@ proptest! {
         // With overlapping quorums and correct clocks, no read is stale and no write is lost.
         let skewed = !settings.clock_skew.is_zero() || script.iter().any(|(_, action)| matches!(action, Action::Skew(..)));
         if settings.conflict_resolution == ConflictResolution::LastWriteWins && !skewed {
-            prop_assert_eq!(world.stats.stale, 0);
+            prop_assert_eq!(world.stats().stale, 0);
             for key in ["durable", "strong", "bounded-staleness", "read-your-writes", "consistent-prefix"] {
                 prop_assert_eq!(check(&world, key), Verdict::Holds, "{}", key);
             }
@@ -259,7 +259,7 @@ proptest! {
         (settings.write_quorum, settings.read_quorum) = quorums;
         let world = play(&settings, seed, &script, &[]);
         let finished = world.ops.iter().filter(|op| op.completed.is_some()).count() as u64;
-        prop_assume!(finished == world.stats.finished());
+        prop_assume!(finished == world.stats().finished());
         let found = linear::check(&Rc::new(history(&world)), 200_000);
         let holds = check(&world, "linearizable") == Verdict::Holds;
         match found {
@@ -280,7 +280,7 @@ fn overlap_is_not_linearizability_and_blocking_repair_is_what_is_missing() {
     for seed in 0..10 {
         let plain = run(&load, seed, 6 * SECOND);
         assert_eq!(check(&plain, "overlap"), Verdict::Holds);
-        assert_eq!(plain.stats.stale, 0);
+        assert_eq!(plain.stats().stale, 0);
         broken += u32::from(check(&plain, "linearizable") != Verdict::Holds);
         let mut repaired = load.to_vec();
         repaired.push(("repair", "blocking"));
@@ -295,7 +295,7 @@ fn all_acknowledge_then_all_are_equal() {
         for resolve in ["lww", "lamport", "vector"] {
             let settings = [("wl", "all"), ("load", "60"), ("keys", "4"), ("clients", "3"), ("resolve", resolve)];
             let world = run(&settings, seed, 3 * SECOND);
-            assert!(world.stats.ok_writes > 40 && world.stats.timeouts == 0);
+            assert!(world.stats().ok_writes > 40 && world.stats().timeouts == 0);
             for key in 0..4u8 {
                 let held: Vec<_> = world
                     .replicas(key)
@@ -311,12 +311,12 @@ fn all_acknowledge_then_all_are_equal() {
 #[test]
 fn one_and_one_is_stale() {
     let world = run(&[("w", "1"), ("r", "1"), ("load", "80"), ("clients", "4"), ("span", "20000")], 1, 22 * SECOND);
-    assert!(world.stats.stale > 10, "{}", world.stats.stale);
+    assert!(world.stats().stale > 10, "{}", world.stats().stale);
     for key in ["overlap", "strong", "linearizable", "monotonic-reads", "read-your-writes"] {
         assert_ne!(check(&world, key), Verdict::Holds, "{key}");
     }
     // The check “strong” counts as many stale reads as the statistics of the run do.
-    assert_eq!(u64::from(world.watch.sessions.broken(Guarantee::Strong)), world.stats.stale);
+    assert_eq!(u64::from(world.watch().sessions.broken(Guarantee::Strong)), world.stats().stale);
     assert_eq!(world.promise(), Promise::Nowhere);
 }
 
@@ -352,8 +352,8 @@ fn staleness_is_as_the_model_says() {
             World::advance(&mut world, begin);
             World::act(&mut world, begin, &Action::Read(2, "x".into())).expect("a client");
             World::advance(&mut world, begin + 20 * SECOND);
-            assert_eq!(world.stats.ok_reads, 1);
-            stale += world.stats.stale;
+            assert_eq!(world.stats().ok_reads, 1);
+            stale += world.stats().stale;
         }
         // In the simulation, the read reaches its coordinator two messages later than in the model: one message goes
         // from the first coordinator to the client, and one from the client to the second coordinator.
@@ -425,7 +425,7 @@ fn how_long_a_minute_of_load_takes() {
     let before = nanos(now());
     digest(&copy);
     println!("… {} µs", (nanos(now()) - before) / 1_000);
-    println!("{} operations in {} ms", world.stats.finished(), (ended - begun) / 1_000_000);
+    println!("{} operations in {} ms", world.stats().finished(), (ended - begun) / 1_000_000);
     println!("{:?}", World::readouts(&world).iter().map(|r| format!("{} {}", r.key, r.text)).collect::<Vec<_>>());
 }
 

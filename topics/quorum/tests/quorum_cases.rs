@@ -71,7 +71,7 @@ fn a_write_goes_to_all_and_waits_for_w() {
     // A write to three replicas takes three messages and three acknowledgements. But the coordinator is one of the
     // replicas, and its own request and acknowledgement bypass the network. That leaves 2 × 1,088 + 2 × 64 bytes.
     let before = run("", &[(10, "write(1,x)")], 200);
-    assert_eq!((before.stats.messages, before.stats.bytes), (4, 2 * 1_088 + 2 * 64));
+    assert_eq!((before.stats().messages, before.stats().bytes), (4, 2 * 1_088 + 2 * 64));
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn a_hint_is_handed_over_and_dies_with_its_holder() {
     assert_eq!(disks(&without)[2], "nothing");
     let with = run("hints=on", &story, 600);
     assert_eq!(disks(&with)[2], "$8");
-    assert_eq!((hints(&with), with.stats.replays), (0, 1));
+    assert_eq!((hints(&with), with.stats().replays), (0, 1));
     let before = run("hints=on", &story[..2], 120);
     assert_eq!(hints(&before), 1);
     // Node C stays down, so the hint for it can never be delivered. The run ends without waiting for the delivery.
@@ -123,7 +123,7 @@ fn a_sloppy_quorum_is_not_a_quorum() {
     let sloppy = run("suspect=30&sloppy=on", &story, 600);
     assert_eq!(outcome(&sloppy, 1), Outcome::Ok);
     assert_eq!(answer(&sloppy, 2), "nothing");
-    assert!(broken(&sloppy, "overlap") && sloppy.stats.stale == 1);
+    assert!(broken(&sloppy, "overlap") && sloppy.stats().stale == 1);
     let healed = run("suspect=30&sloppy=on", &[story.as_slice(), &[(700, "heal")]].concat(), 1_200);
     assert_eq!(disks(&healed), ["$8", "$8", "$8", "nothing", "nothing"]);
 }
@@ -171,7 +171,7 @@ fn blocking_repair_comes_before_the_answer_and_background_repair_after() {
     assert_eq!(disks(&world)[2], "$8");
     let off = run("ask=some&nodes=3", MISSED, 600);
     assert_eq!((answer(&off, 2), disks(&off)[2].clone()), ("$8".into(), "nothing".into()));
-    assert!(off.stats.repairs == 0);
+    assert!(off.stats().repairs == 0);
 }
 
 #[test]
@@ -206,17 +206,17 @@ fn a_clock_that_is_ahead_makes_later_writes_disappear() {
     let skewed = run("skew=200", &story, 400);
     assert_eq!((outcome(&skewed, 2), answer(&skewed, 3)), (Outcome::Ok, "$8".into()));
     assert!(broken(&skewed, "durable") && broken(&skewed, "linearizable") && !broken(&skewed, "overlap"));
-    assert_eq!((skewed.watch.lost, skewed.stats.stale), (1, 1));
+    assert_eq!((skewed.watch().lost, skewed.stats().stale), (1, 1));
 }
 
 #[test]
 fn concurrent_writes_are_both_kept_by_vector_clocks_and_merged_by_who_saw_them() {
     let story = [(10, "write(1,x)"), (10, "write(2,x)"), (200, "read(1,x)"), (300, "write(1,x)"), (400, "read(2,x)")];
     let lww = run("", &story, 600);
-    assert_eq!((answer(&lww, 3), lww.watch.dropped), ("$9".into(), 1));
+    assert_eq!((answer(&lww, 3), lww.watch().dropped), ("$9".into(), 1));
     let vector = run("resolve=vector", &story, 600);
     assert_eq!((answer(&vector, 3), answer(&vector, 5)), ("$8 and $9".into(), "$10".into()));
-    assert_eq!((vector.watch.dropped, vector.watch.lost), (0, 0));
+    assert_eq!((vector.watch().dropped, vector.watch().lost), (0, 0));
     assert!(broken(&vector, "linearizable") && !broken(&lww, "linearizable"));
 }
 
@@ -248,11 +248,11 @@ fn lamport_clocks_order_what_is_known_and_nothing_else() {
 fn merkle_trees_find_what_differs() {
     let story = [(0, "cut-link(1,3)"), (10, "write(1,x)"), (10, "write(1,y)"), (200, "heal"), (210, "sync(1,3)")];
     let world = run("keys=8&nodes=3", &story, 500);
-    assert_eq!((disks(&world)[2].as_str(), world.stats.streamed), ("$8", 2));
+    assert_eq!((disks(&world)[2].as_str(), world.stats().streamed), ("$8", 2));
     let kinds: Vec<MessageKind> = world.background.iter().map(|message| message.kind).collect();
     assert_eq!(kinds.iter().filter(|kind| **kind == MessageKind::Merkle).count(), 1);
     let again = run("keys=8&nodes=3", &[story.as_slice(), &[(400, "sync(1,3)")]].concat(), 700);
-    assert_eq!(again.stats.streamed, 2);
+    assert_eq!(again.stats().streamed, 2);
     let by_itself = run("keys=8&nodes=3&entropy=50", &story[..4], 3_000);
     assert!(!by_itself.replicas_differ() && by_itself.nodes[2].store == by_itself.nodes[0].store);
 }

@@ -2,10 +2,10 @@
 //! first N nodes.
 
 use crate::naming::Naming;
+use crate::protocol::HOP;
 use crate::settings::{Action, Settings};
 use crate::subjects::{client, key_name, node};
 use crate::types::{ClientId, NodeId};
-use crate::world::HOP;
 use cluster::side::side_of;
 use explainer::Names;
 use explainer::faults::{Episode, FaultKind, Move};

@@ -5,11 +5,12 @@ mod episodes;
 
 pub use cassandra::COMMIT_LOG;
 
+use crate::invariant::Invariant;
 use crate::model::level::Level;
 use crate::picture::Extra;
+use crate::protocol::HOP;
 use crate::settings::*;
 use crate::types::PerDataCentre;
-use crate::world::HOP;
 use draw::scene::Subject;
 use episodes::Episodes;
 use explainer::faults::{Guarantee, Move, Plan, Premise, Remedy, logged_sentence, settings_of};
@@ -44,8 +45,8 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
         (remedies(settings), monotonic_remedies(settings))
     };
     let premises = |with_reads| if is_cassandra { cassandra::premises(settings, with_reads) } else { Vec::new() };
-    let of_reads = |check, title, remedies, also: Option<Setting>| Guarantee {
-        check,
+    let of_reads = |check: Invariant, title, remedies, also: Option<Setting>| Guarantee {
+        check: check.key(),
         title,
         parts: vec![Extra::Coordinators.key()],
         remedies,
@@ -54,17 +55,17 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     };
     let of_sessions = |guarantee| Guarantee { not_judged: cassandra::doubt_about_sessions(settings), ..guarantee };
     vec![
-        of_reads("strong", "A read sees the latest write", remedies.clone(), None),
-        of_sessions(of_reads("read-your-writes", "You see your own writes", remedies.clone(), None)),
+        of_reads(Invariant::Strong, "A read sees the latest write", remedies.clone(), None),
+        of_sessions(of_reads(Invariant::ReadYourWrites, "You see your own writes", remedies.clone(), None)),
         if settings.deletes {
             // No setting helps against an outage that outlasts the grace period.
-            of_reads("stays-deleted", "Deleted data stays deleted", Vec::new(), Some(Setting::GraceDays))
+            of_reads(Invariant::StaysDeleted, "Deleted data stays deleted", Vec::new(), Some(Setting::GraceDays))
         } else {
             let repair = Some(Setting::ReadRepair);
-            of_sessions(of_reads("monotonic-reads", "Reads never go back in time", monotonic_remedies, repair))
+            of_sessions(of_reads(Invariant::MonotonicReads, "Reads never go back in time", monotonic_remedies, repair))
         },
         Guarantee {
-            check: "durable",
+            check: Invariant::Durable.key(),
             title: "No acknowledged write is lost",
             parts: vec![Extra::Stamps.key()],
             remedies,

@@ -1,8 +1,8 @@
 //! Builds the outage that an error describes: its consistency level, and the replicas that were needed and there.
 
 use super::cassandra::stated_factors;
-use crate::event_texts::{READ_TIMEOUT, UNAVAILABLE, WRITE_TIMEOUT};
 use crate::model::level::Level;
+use crate::observer::event_texts::{READ_TIMEOUT, UNAVAILABLE, WRITE_TIMEOUT};
 use crate::settings::{LARGEST_QUORUM, Settings};
 use explainer::own_data::{Finding, Text};
 use explainer::words::count;

@@ -41,7 +41,7 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     sketch.line(days.left_middle(), days.right_middle(), Style::line(Token::Line, THIN));
     sketch.line(days.left_middle(), on_line(calendar.today), Style::line(Token::Ink, THICK));
     for day in (first_day + 1..last_day).filter(|day| every > 0 && day.is_multiple_of(every)) {
-        if calendar.failed_repairs.contains(&day) {
+        if shown.world.failed_repairs().contains(&day) {
             sketch.cross(on_line(day), MARK_ARM * sketch.em);
         } else {
             let fill = if day <= calendar.today { REPAIR } else { Token::Card };

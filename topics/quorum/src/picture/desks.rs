@@ -3,8 +3,8 @@
 use super::layout::{Desk, Layout};
 use super::shown::{Form, Shown};
 use super::{Extra, highlight, looks, replicas};
-use crate::event_texts::kind_text;
 use crate::naming::{TAG_LETTERS, found};
+use crate::observer::event_texts::kind_text;
 use crate::readouts::WINDOW;
 use crate::settings::Action;
 use crate::subjects;
@@ -200,7 +200,7 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
                 Look::Solid(desk.colour),
             );
         }
-    } else if op.stale {
+    } else if shown.world.is_stale(op) {
         let words = number.map_or("stale".into(), |it| it + " stale");
         sketch.label(Text::name(&words).or("stale").ink(Token::Red), Place::inside(request));
     } else if !desk.is_brief || op.outcome != Some(Outcome::Ok) {
@@ -212,7 +212,8 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
         (None, _) => {}
         (Some(Outcome::Ok), OpKind::Read) => {
             let room = arrow(sketch, answer, false, desk.colour);
-            let look = if op.stale { Look::Tinted(Token::Red) } else { shown.look_of(found(&op.versions)) };
+            let look =
+                if shown.world.is_stale(op) { Look::Tinted(Token::Red) } else { shown.look_of(found(&op.versions)) };
             looks::price_tag(sketch, &shown.world.naming, room, 1.1, &words, look);
         }
         (Some(Outcome::Ok), OpKind::Write) => {
@@ -225,7 +226,7 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
 
 /// All clients, and a dot for each finished operation. Those that went wrong lie in a pile of their own.
 fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray: Area) {
-    let (world, stats) = (shown.world, &shown.world.stats);
+    let (world, stats) = (shown.world, shown.world.stats());
     let people = desk.person.packed(world.clients.len(), 1.0, sketch.space.tiny);
     for (cell, client) in people.cells().zip(0..world.clients.len() as ClientId) {
         sketch.hit_area(cell, subjects::client(client), &world.naming.client(client));
@@ -275,7 +276,7 @@ fn draw_waits(sketch: &mut Sketch, shown: &Shown, desk: &Desk, tray: Area) {
     const MOST_DOTS: usize = 300;
     const ROWS: usize = 7;
     const AXIS_STEP: Micros = 50 * MS;
-    let stats = &shown.world.stats;
+    let stats = shown.world.stats();
     let [writes, reads] = [&stats.write_latency, &stats.read_latency];
     let [write_p99, read_p99] =
         [writes, reads].map(|it| quantile::of_sorted(&quantile::sorted_latest(it, WINDOW), 0.99));

@@ -2,7 +2,7 @@
 
 use super::highlight::{self, shown_op};
 use super::looks::{self, REPAIR};
-use crate::event_texts::kind_text;
+use crate::observer::event_texts::kind_text;
 use crate::subjects;
 use crate::types::{MessageKind, NodeId, Op, Outcome, has, members};
 use crate::world::World;
@@ -114,8 +114,8 @@ fn draw_wait(sketch: &mut Sketch, world: &World, at: Micros, op: &Op, scale: Tim
         sketch.line(top, top.down(scale.plot.bottom() - top.y), Style::line(Token::Ink, THIN).dashed());
     }
     let Some(took) = op.latency() else { return };
-    let is_good = op.outcome == Some(Outcome::Ok) && !op.stale;
-    let result = [if op.stale { "stale " } else { "" }, &looks::answer_text(&world.naming, op)].concat();
+    let is_good = op.outcome == Some(Outcome::Ok) && !world.is_stale(op);
+    let result = [if world.is_stale(op) { "stale " } else { "" }, &looks::answer_text(&world.naming, op)].concat();
     let text = Text::name(&result).ink(if is_good { Token::Ink } else { Token::Red }).small();
     sketch.label(text.over(Text::name(&milliseconds(took)).small().optional()), Place::right_of(bar));
 }

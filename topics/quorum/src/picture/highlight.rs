@@ -1,6 +1,7 @@
 //! Finds the operation, the message and the key that the reader points at.
 
 use super::looks;
+use crate::subjects::SubjectKind;
 use crate::types::*;
 use crate::world::World;
 use draw::scene::Subject;
@@ -13,12 +14,12 @@ const MOST: usize = 63;
 
 /// The `Subject` (highlight target) for message number `index` of operation `op`.
 pub fn message(op: OpId, index: usize) -> Option<Subject> {
-    (index < MOST).then(|| Subject { kind: "message", id: op.wrapping_mul(64).wrapping_add(index as u32 + 1) })
+    (index < MOST).then(|| SubjectKind::Message.subject(op.wrapping_mul(64).wrapping_add(index as u32 + 1)))
 }
 
 /// Resolves a message `Subject` to its operation and its index in `Op::messages`.
 pub fn message_of(world: &World, subject: Subject) -> Option<(&Op, usize)> {
-    let id = subject.id.checked_sub(1).filter(|_| subject.kind == "message")?;
+    let id = subject.id.checked_sub(1).filter(|_| SubjectKind::Message.includes(subject))?;
     let op = world.op(id / 64)?;
     let index = (id % 64) as usize;
     (index < op.messages.len()).then_some((op, index))
@@ -26,7 +27,7 @@ pub fn message_of(world: &World, subject: Subject) -> Option<(&Op, usize)> {
 
 /// The display name of a message. Also works before the message is sent, because a URL may already refer to it.
 pub fn name(world: &World, subject: Subject) -> Option<String> {
-    let id = subject.id.checked_sub(1).filter(|_| subject.kind == "message")?;
+    let id = subject.id.checked_sub(1).filter(|_| SubjectKind::Message.includes(subject))?;
     Some(match message_of(world, subject) {
         Some((op, index)) => message_name(world, op.messages.get(index)?),
         None => format!("message {} of operation {}", id % 64 + 1, id / 64 + 1),
@@ -60,7 +61,7 @@ fn ops_of_counterexample(world: &World, check: u32) -> Vec<OpId> {
         return Vec::new();
     };
     let ids = why.match_indices('[').filter_map(|(at, _)| match bracketed(&why[at..])? {
-        (Piece::About(_, target), _) => index(Subject::read(target, &["op"])?),
+        (Piece::About(_, target), _) => index(Subject::read(target, &[SubjectKind::Op.key()])?),
         _ => None,
     });
     let mut known: Vec<OpId> = Vec::new();
@@ -72,19 +73,24 @@ fn ops_of_counterexample(world: &World, check: u32) -> Vec<OpId> {
     known
 }
 
+/// Whether a subject is an operation, or a failed check, which stands for one.
+pub fn names_op(subject: Subject) -> bool {
+    matches!(SubjectKind::of(subject), Some(SubjectKind::Op | SubjectKind::Check))
+}
+
 /// The operation that a highlighted subject belongs to. For a node, a client or a key, this is its latest operation.
 pub fn op_of(world: &World, subject: Subject) -> Option<&Op> {
     let id = index(subject)?;
     let latest = |fits: &dyn Fn(&Op) -> bool| world.ops.iter().rev().map(|op| &**op).find(|op| fits(op));
-    match subject.kind {
-        "op" => world.op(id).map(|op| &**op),
-        "message" => message_of(world, subject).map(|found| found.0),
+    match SubjectKind::of(subject)? {
+        SubjectKind::Op => world.op(id).map(|op| &**op),
+        SubjectKind::Message => message_of(world, subject).map(|found| found.0),
         // The first operation of a counterexample is the one that the others contradict.
-        "check" => ops_of_counterexample(world, id).first().and_then(|id| world.op(*id)).map(|op| &**op),
-        "node" => latest(&|op| takes_part(op, id as NodeId)),
-        "client" => latest(&|op| u32::from(op.client) == id),
-        "key" => latest(&|op| u32::from(op.key) == id),
-        _ => None,
+        SubjectKind::Check => ops_of_counterexample(world, id).first().and_then(|id| world.op(*id)).map(|op| &**op),
+        SubjectKind::Node => latest(&|op| takes_part(op, id as NodeId)),
+        SubjectKind::Client => latest(&|op| u32::from(op.client) == id),
+        SubjectKind::Key => latest(&|op| u32::from(op.key) == id),
+        SubjectKind::Set => None,
     }
 }
 
@@ -99,9 +105,9 @@ pub fn shown_op<'a>(world: &'a World, view: &View) -> Option<&'a Op> {
 /// The key whose versions the nodes display. It comes from the highlighted or followed subject, or else from the user's
 /// latest operation. Random operations are ignored, because they would switch keys many times a second.
 pub fn key_shown(world: &World, view: &View) -> KeyId {
-    let of = |subject: Subject| match subject.kind {
-        "key" => index(subject).map(|id| id as KeyId),
-        "op" | "message" | "check" => op_of(world, subject).map(|op| op.key),
+    let of = |subject: Subject| match SubjectKind::of(subject)? {
+        SubjectKind::Key => index(subject).map(|id| id as KeyId),
+        SubjectKind::Op | SubjectKind::Message | SubjectKind::Check => op_of(world, subject).map(|op| op.key),
         _ => None,
     };
     let asked = [view.focus, view.follow].into_iter().flatten().find_map(of);
@@ -111,9 +117,10 @@ pub fn key_shown(world: &World, view: &View) -> KeyId {
 
 /// Whether the reader points at an operation of this client, or at a failed check that names one.
 pub fn involves(world: &World, view: &View, client: ClientId) -> bool {
-    let ops = match view.lit() {
-        Some(Subject { kind: "check", id: id @ 1.. }) => ops_of_counterexample(world, id - 1),
-        Some(subject @ Subject { kind: "op" | "message", .. }) => Vec::from_iter(op_of(world, subject).map(|op| op.id)),
+    let Some(lit) = view.lit() else { return false };
+    let ops = match (SubjectKind::of(lit), index(lit)) {
+        (Some(SubjectKind::Check), Some(check)) => ops_of_counterexample(world, check),
+        (Some(SubjectKind::Op | SubjectKind::Message), _) => Vec::from_iter(op_of(world, lit).map(|op| op.id)),
         _ => Vec::new(),
     };
     ops.into_iter().any(|id| world.op(id).is_some_and(|op| op.client == client))

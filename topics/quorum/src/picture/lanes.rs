@@ -2,6 +2,7 @@
 
 use super::looks;
 use super::shown::Shown;
+use crate::invariant::Invariant;
 use crate::model::entry::Entry;
 use crate::model::version;
 use crate::subjects;
@@ -62,7 +63,7 @@ pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
     let world = shown.world;
     let clients = world.clients.len();
     let letters = name_letters(sketch);
-    let (note, changes) = if world.watch.is_broken("linearizable") {
+    let (note, changes) = if world.watch().is_broken(Invariant::Linearizable) {
         (["Not linearizable:", "no single server gives these answers."], Vec::new())
     } else {
         (["Linearizable so far:", "one server could give these answers."], linearization_points(shown))
@@ -147,7 +148,7 @@ pub fn draw_replicas(sketch: &mut Sketch, shown: &Shown) {
     let radius = DOT_RADIUS * sketch.em;
     for (read, _) in successes(shown, OpKind::Read).filter(|(read, _)| lanes.scale.shows(read.invoked)) {
         let centre = lanes.scale.point(read.invoked, row);
-        if read.stale {
+        if world.is_stale(read) {
             sketch.cross(centre, radius);
         } else {
             sketch.circle(centre, radius, Style::filled(Token::Blue));

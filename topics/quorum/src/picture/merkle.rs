@@ -16,7 +16,7 @@ const LEAVES: u32 = 1 << (LEVELS - 1);
 const LEVEL_TIME: Micros = 2 * MS;
 
 pub fn is_unfolding(world: &World, at: Micros) -> bool {
-    world.stats.hashes.is_some() && at < world.stats.compared_at + Micros::from(LEVELS) * LEVEL_TIME
+    world.stats().hashes.is_some() && at < world.stats().compared_at + Micros::from(LEVELS) * LEVEL_TIME
 }
 
 fn look(differs: Option<bool>) -> Look {
@@ -28,7 +28,7 @@ fn look(differs: Option<bool>) -> Look {
 }
 
 pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
-    let stats = &shown.world.stats;
+    let stats = shown.world.stats();
     let row = |level: u32| area.row(level as usize, LEVELS as usize + 1);
     let cell = |hash: u32| row(hash.ilog2()).column(hash as usize - (1 << hash.ilog2()), 1 << hash.ilog2());
     let differs = |hash: u32| {

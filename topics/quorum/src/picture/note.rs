@@ -2,11 +2,12 @@
 
 use super::layout::Layout;
 use super::shown::{Form, Shown};
-use super::{Extra, merkle};
-use crate::event_texts::verb_ending;
+use super::{Extra, highlight, merkle};
 use crate::holding::HOLD;
 use crate::model::version;
 use crate::naming::{found, sentence};
+use crate::observer::Freshness;
+use crate::observer::event_texts::verb_ending;
 use crate::promise::Pool;
 use crate::settings::Action;
 use crate::types::{Message, MessageKind, NodeSet, Op, OpKind, Outcome, Phase, members, set_of};
@@ -55,7 +56,7 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     let is_behind_wires = foot.x > reader.card.middle().x || answering.any(|other| other.x < disk.x);
     if layout.is_note_alone {
         sketch.note(band, text, disk.point(1.0, FOOT_OF_WALL));
-    } else if is_phone && reader.op.is_some_and(|read| read.stale) {
+    } else if is_phone && reader.op.is_some_and(|read| shown.world.is_stale(read)) {
         sketch.note(band, text, reader.line.bottom_middle());
     } else if is_behind_wires
         || layout.has_footer && foot.x <= reader.card.x && !(layout.rule.is_empty() && layout.calendar.is_empty())
@@ -80,13 +81,12 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
 /// The latest action and its effect, unless it is an operation, or its consequences have a note of their own.
 fn of_action(shown: &Shown) -> Option<Note> {
     let world = shown.world;
-    let (action, event) = world.latest_action.as_ref()?;
-    let event = world.events.get(*event)?;
+    let (action, event) = world.latest_action()?;
     let op = shown.last_op();
     let is_old = world.ops.back().is_some_and(|op| op.invoked > event.at + ACTION_NOTE_TIME);
     let has_failed_since =
         op.is_some_and(|op| op.own && op.completed > Some(event.at) && op.outcome != Some(Outcome::Ok));
-    let is_about_op = shown.view.lit().is_some_and(|it| matches!(it.kind, "op" | "check"));
+    let is_about_op = shown.view.lit().is_some_and(highlight::names_op);
     if is_old || has_failed_since || is_about_op {
         return None;
     }
@@ -181,7 +181,7 @@ fn of_wait(shown: &Shown, op: &Op) -> Note {
 }
 
 fn of_crowd(shown: &Shown) -> Note {
-    let stats = &shown.world.stats;
+    let stats = shown.world.stats();
     let failed = stats.finished() - stats.succeeded();
     let (head, rest) = match (stats.ok_reads, stats.stale) {
         _ if shown.has_part(Extra::Waits) => ("The further right a dot is,".into(), "the higher its latency."),
@@ -197,7 +197,7 @@ fn of_crowd(shown: &Shown) -> Note {
 
 fn of_tree(shown: &Shown) -> Note {
     let value = shown.world.naming.value_noun();
-    match shown.world.stats.hashes.filter(|_| !merkle::is_unfolding(shown.world, shown.at)) {
+    match shown.world.stats().hashes.filter(|_| !merkle::is_unfolding(shown.world, shown.at)) {
         None => Note("Each circle is a hash".into(), format!("of all the {value}s below it."), 0),
         Some(1) => Note("The top hashes are equal,".into(), format!("so all shared {value}s are."), 0),
         Some(hashes) => {
@@ -246,14 +246,14 @@ fn of_operations(shown: &Shown) -> Note {
 /// What is left of a delete after its grace period.
 fn of_purged_tombstone(shown: &Shown, op: &Op) -> Option<Note> {
     let (world, key) = (shown.world, shown.key);
-    shown.write.filter(|write| world.watch.purged(key).iter().any(|it| it.value == write.value))?;
+    shown.write.filter(|write| world.watch().purged(key).iter().any(|it| it.value == write.value))?;
     let value = world.naming.value_noun();
     let with_old_price = world.replicas_with_deleted_price(key);
     let is_everywhere = with_old_price.count_ones() as usize == world.replicas(key).len();
     let head = if is_everywhere { "The repair came too late," } else { "The tombstone is purged," };
     let rest = match shown.read {
         Some(_) if op.outcome != Some(Outcome::Ok) => return None,
-        Some(read) if read.stale => {
+        Some(read) if shown.world.is_stale(read) => {
             format!("so {} gets the deleted {}.", shown.client_name(read.client), world.naming.versions(&read.versions))
         }
         _ if is_everywhere => format!("so the deleted {value} is back."),
@@ -286,15 +286,16 @@ fn of_move(shown: &Shown) -> Option<Note> {
 fn of_failover(shown: &Shown, op: &Op) -> Option<Note> {
     let (world, dc) = (shown.world, shown.world.dc(op.coordinator));
     let is_away = world.dc(world.clients.get(usize::from(op.client))?.home) != dc;
-    let is_failover = is_away && !world.has_moved_since(op.client, op.id) && op.completed.is_some() && !op.stale;
+    let is_failover =
+        is_away && !world.has_moved_since(op.client, op.id) && op.completed.is_some() && !shown.world.is_stale(op);
     let head = format!("{} has turned to centre {}.", shown.client_name(op.client), dc + 1);
     is_failover.then(|| Note(head, "By default, Cassandra’s driver would fail.".into(), 0))
 }
 
 /// An acknowledged price that no disk has.
 fn of_loss(shown: &Shown) -> Option<Note> {
-    let on_disk = || shown.world.on_disk(shown.key).chain(shown.world.watch.purged(shown.key));
-    let write = shown.write.filter(|write| write.value >= shown.world.watch.newest(shown.key))?;
+    let on_disk = || shown.world.on_disk(shown.key).chain(shown.world.watch().purged(shown.key));
+    let write = shown.write.filter(|write| write.value >= shown.world.watch().newest(shown.key))?;
     let concurrent = shown.rival.filter(|rival| rival.completed.is_none_or(|end| end > write.invoked));
     let is_gone = |op: &&Op| {
         op.outcome == Some(Outcome::Ok) && on_disk().all(|it| it.value != op.value && it.value <= write.value)
@@ -358,11 +359,15 @@ fn of_merge(shown: &Shown) -> Option<Note> {
 
 /// A read that misses a write because a replica of both sets has lost its disk.
 fn of_lost_disk(shown: &Shown) -> Option<Note> {
-    let (write, read) = shown.write.zip(shown.read).filter(|(write, read)| read.stale && read.missed == write.value)?;
+    let (write, read) = shown.write.zip(shown.read)?;
+    let freshness = shown.world.freshness(read);
+    if !freshness.stale || freshness.missed != write.value {
+        return None;
+    }
     let between = Some(write.invoked)..read.completed;
     let node =
         members(shown.in_both()).find(|id| shown.world.node(*id).is_some_and(|it| between.contains(&it.wiped)))?;
-    let rest = format!("so {} misses {}.", shown.client_name(read.client), shown.world.written_text(read.missed));
+    let rest = format!("so {} misses {}.", shown.client_name(read.client), shown.world.written_text(write.value));
     Some(Note(format!("The disk of {} was lost,", shown.node_name(node)), rest, 1 << node))
 }
 
@@ -381,7 +386,8 @@ fn of_timed_out_write(shown: &Shown) -> Option<Note> {
 /// Replicas without which an operation has succeeded, with sets that are sure to overlap.
 fn of_replicas_down(shown: &Shown, op: &Op) -> Option<Note> {
     let down = set_of(shown.world.replicas(shown.key)) & shown.world.nodes_down();
-    let has_done_without = down != 0 && down & op.counted == 0 && op.outcome == Some(Outcome::Ok) && !op.stale;
+    let has_done_without =
+        down != 0 && down & op.counted == 0 && op.outcome == Some(Outcome::Ok) && !shown.world.is_stale(op);
     let rest = format!("but {} will do.", count(op.counted_replies(), "response"));
     (has_done_without && shown.overlap().is_sure())
         .then(|| Note(format!("{} crashed,", shown.node_names(down)), rest, down))
@@ -390,7 +396,7 @@ fn of_replicas_down(shown: &Shown, op: &Op) -> Option<Note> {
 /// Replicas that run, but lack an acknowledged price that is not on its way to them either.
 fn replicas_behind(shown: &Shown) -> Option<(String, NodeSet)> {
     let world = shown.world;
-    let is_purged = |write: &Op| world.watch.purged(shown.key).iter().any(|it| it.value == write.value);
+    let is_purged = |write: &Op| world.watch().purged(shown.key).iter().any(|it| it.value == write.value);
     let write = shown.write.filter(|it| it.outcome == Some(Outcome::Ok) && !is_purged(it))?;
     let is_coming = |node| write.messages.iter().any(|it| it.replica() == Some(node) && it.flying(shown.at));
     let lacks = |node| write.versions.iter().any(|it| !version::covers(&world.readable_versions(node, shown.key), it));
@@ -401,7 +407,7 @@ fn replicas_behind(shown: &Shown) -> Option<(String, NodeSet)> {
 }
 
 fn of_replicas_behind(shown: &Shown, op: &Op) -> Option<Note> {
-    let (text, behind) = replicas_behind(shown).filter(|_| !op.stale)?;
+    let (text, behind) = replicas_behind(shown).filter(|_| !shown.world.is_stale(op))?;
     let rest = match op.kind {
         OpKind::Read => {
             format!("but {} gets {}.", shown.client_name(op.client), shown.world.naming.versions(found(&op.versions)))
@@ -446,12 +452,13 @@ fn of_earlier_read(shown: &Shown, read: &Op, fits: &dyn Fn(&Op) -> bool) -> Opti
 }
 
 fn of_read(shown: &Shown, read: &Op) -> Note {
+    let &Freshness { newest, stale, missed, .. } = shown.world.freshness(read);
     let (reader, got, both) =
         (shown.client_name(read.client), shown.world.naming.versions(&read.versions), shown.in_both());
-    let write = shown.write.filter(|write| write.value == read.newest && shown.has_sets());
+    let write = shown.write.filter(|write| write.value == newest && shown.has_sets());
     let has_its_price = write.is_some_and(|write| write.versions == read.versions);
     let has_caught_up = members(read.counted)
-        .all(|node| shown.world.readable_versions(node, read.key).iter().any(|it| it.value == read.missed));
+        .all(|node| shown.world.readable_versions(node, read.key).iter().any(|it| it.value == missed));
     let gets = |link: &str| format!("{link} {reader} gets {}.", shown.world.naming.versions(found(&read.versions)));
     let overlap = shown.overlap();
     let apart = "No replica is in both quorums,";
@@ -464,27 +471,24 @@ fn of_read(shown: &Shown, read: &Op) -> Note {
     });
     if read.versions.len() > 1 {
         Note("Neither write saw the other,".into(), gets("so"), 0)
-    } else if let Some(write) = promised_elsewhere.filter(|_| read.stale || has_its_price) {
+    } else if let Some(write) = promised_elsewhere.filter(|_| stale || has_its_price) {
         let price = shown.world.written_text(write.value);
-        let rest = match read.stale {
-            true => format!("so {reader} misses {price} in centre {}.", reader_dc + 1),
-            false => format!("but it reached centre {} in time.", reader_dc + 1),
+        let rest = if stale {
+            format!("so {reader} misses {price} in centre {}.", reader_dc + 1)
+        } else {
+            format!("but it reached centre {} in time.", reader_dc + 1)
         };
         Note(format!("{price} is promised only in centre {},", writer_dc + 1), rest, read.counted)
-    } else if read.stale && has_caught_up {
+    } else if stale && has_caught_up {
         Note(
-            format!(
-                "{} answered before {} came,",
-                shown.node_names(read.counted),
-                shown.world.written_text(read.missed)
-            ),
+            format!("{} answered before {} came,", shown.node_names(read.counted), shown.world.written_text(missed)),
             gets("so"),
             read.counted,
         )
-    } else if read.stale && write.is_some() && both == 0 {
-        Note(apart.into(), format!("so {reader} misses {}.", shown.world.written_text(read.missed)), read.counted)
-    } else if read.stale {
-        Note(format!("{} was acknowledged,", shown.world.written_text(read.missed)), gets("but"), read.counted)
+    } else if stale && write.is_some() && both == 0 {
+        Note(apart.into(), format!("so {reader} misses {}.", shown.world.written_text(missed)), read.counted)
+    } else if stale {
+        Note(format!("{} was acknowledged,", shown.world.written_text(missed)), gets("but"), read.counted)
     } else if let Some(note) = of_earlier_read(shown, read, &|_| true) {
         note
     } else if let Some(write) = overtaken {

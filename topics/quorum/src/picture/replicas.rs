@@ -218,7 +218,7 @@ fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
             tag(&["deleted ", world.naming.value_noun()].concat(), "deleted")
         }
         () if node.wiped.is_some()
-            && world.watch.purged(shown.key).is_empty()
+            && world.watch().purged(shown.key).is_empty()
             && node.store.iter().all(|held| held.is_empty()) =>
         {
             tag("disk lost", "lost")

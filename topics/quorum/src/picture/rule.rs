@@ -1,14 +1,15 @@
 //! W + R > N: two bars that reach over the replicas from opposite ends, and their sum. The reader drags the bars.
 
 use super::shown::Shown;
-use crate::event_texts::kind_text;
 use crate::model::level::Level;
+use crate::observer::event_texts::kind_text;
 use crate::promise::{Overlap, Pool};
 use crate::settings::LARGEST_QUORUM;
 use crate::subjects::SETS;
+use crate::subjects::SubjectKind;
 use crate::types::OpKind;
 use crate::world::World;
-use draw::scene::{Subject, Token};
+use draw::scene::Token;
 use sketch::sizes::{LINE_HEIGHT, MEDIUM};
 use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text};
 
@@ -96,7 +97,7 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
             let bar = neighbours.iter().map(|nth| row.column(*nth, n)).reduce(Area::union).unwrap_or_default();
             sketch.hit_area(
                 bar.in_row(rule.bars.row(set, 2).padded(0.0, thickness / 2.0)).union(bar),
-                Subject { kind: "set", id: set as u32 + 1 },
+                SubjectKind::Set.subject(set as u32 + 1),
                 name,
             );
             sketch.rect(bar, thickness, Style::filled(colour));

@@ -3,11 +3,12 @@
 use super::layout::{Layout, ROOMY_FROM};
 use super::looks;
 use super::shown::Shown;
-use crate::event_texts::kind_text;
+use crate::observer::event_texts::kind_text;
+use crate::protocol::HOP;
+use crate::subjects::SubjectKind;
 use crate::types::{Op, OpKind, has};
-use crate::world::HOP;
 use draw::motion::between;
-use draw::scene::{Ink, Subject, Token};
+use draw::scene::{Ink, Token};
 use sketch::sizes::{LINE_HEIGHT, MEDIUM};
 use sketch::{Area, Look, Path, Place, Point, Size, Sketch, Style, Text};
 
@@ -63,7 +64,7 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     let ground = |sketch: &Sketch, id: u32, colour: Token, alpha: u8| {
         Style::filled(Ink::with_alpha(
             colour,
-            if sketch.is_lit(Subject { kind: "set", id }) { alpha + 45 } else { alpha },
+            if sketch.is_lit(SubjectKind::Set.subject(id)) { alpha + 45 } else { alpha },
         ))
     };
     let colours = ops.map(|op| op.map_or(Token::Soft, |op| looks::colour(op.kind, op.client)));

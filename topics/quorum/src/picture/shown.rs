@@ -1,12 +1,14 @@
 //! Chooses what a frame shows: its form, the key, the write and the read, and the nodes.
 
 use super::{Extra, highlight, looks};
-use crate::event_texts::kind_text;
 use crate::model::entry::Entry;
+use crate::observer::event_texts::kind_text;
 use crate::promise::Overlap;
 use crate::subjects;
+use crate::subjects::SubjectKind;
 use crate::types::*;
 use crate::world::World;
+use draw::scene::Subject;
 use draw::scene::Token;
 use explainer::View;
 use sim::Micros;
@@ -56,12 +58,14 @@ impl<'a> Shown<'a> {
             read: None,
             name_letters: usize::MAX,
         };
-        let focus = view.focus.filter(|it| matches!(it.kind, "op" | "check"));
-        let follow = view.follow.filter(|it| matches!(it.kind, "op" | "check" | "message" | "client"));
+        let leads_to_op =
+            |it: &Subject| matches!(SubjectKind::of(*it), Some(SubjectKind::Message | SubjectKind::Client));
+        let focus = view.focus.filter(|it| highlight::names_op(*it));
+        let follow = view.follow.filter(|it| highlight::names_op(*it) || leads_to_op(it));
         // A click on a client or a message singles out a random operation. The user's own stay in their order.
-        let pointed = focus.or(follow).and_then(|subject| {
-            highlight::op_of(world, subject).filter(|op| !op.own || matches!(subject.kind, "op" | "check"))
-        });
+        let pointed = focus
+            .or(follow)
+            .and_then(|subject| highlight::op_of(world, subject).filter(|op| !op.own || highlight::names_op(subject)));
         let own = shown.latest(&|op| op.own).filter(|op| op.pending > 0 || op.id + 1 == world.next_op);
         let is_busy = world.setup.settings.total_load() > MOST_SINGLE_LOAD;
         if shown.has_part(Extra::Tree) || pointed.is_none() && shown.has_just_compared() {
@@ -95,7 +99,9 @@ impl<'a> Shown<'a> {
                 let overlaps = |read: &&Op| !is_busy && read.completed.is_none_or(|end| end > op.invoked);
                 (Some(op), before(OpKind::Read, op.id).filter(overlaps))
             }
-            OpKind::Read if is_busy => (self.latest(&|it| it.kind == OpKind::Write && it.value == op.newest), Some(op)),
+            OpKind::Read if is_busy => {
+                (self.latest(&|it| it.kind == OpKind::Write && it.value == self.world.freshness(op).newest), Some(op))
+            }
             OpKind::Read => (before(OpKind::Write, op.id), Some(op)),
         };
         let rival = write.and_then(|write| {
@@ -210,7 +216,7 @@ impl<'a> Shown<'a> {
         let Some(value) = versions.iter().map(|it| it.value).max() else { return Look::Ghost(Token::Soft) };
         match [self.write, self.rival].into_iter().flatten().find(|op| op.value == value) {
             Some(op) => Look::Solid(looks::colour(op.kind, op.client)),
-            None if value >= self.write.map_or(self.world.watch.newest(self.key), |op| op.value) => {
+            None if value >= self.write.map_or(self.world.watch().newest(self.key), |op| op.value) => {
                 Look::Solid(Token::Orange)
             }
             None => Look::Plain,

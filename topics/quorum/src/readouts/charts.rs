@@ -54,7 +54,7 @@ pub fn latencies(world: &World) -> Chart {
         dashed: false,
         points: curve(list),
     };
-    let stats = &world.stats;
+    let stats = world.stats();
     Chart {
         key: "latency",
         title: "Share of operations done, by latency".into(),

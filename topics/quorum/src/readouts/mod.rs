@@ -4,6 +4,7 @@ pub mod charts;
 mod pending;
 mod summary;
 
+use crate::invariant::Invariant;
 use crate::naming::found;
 use crate::promise::{Overlap, Pool, Promise};
 use crate::settings::{ReplicasAsked, Setting};
@@ -29,7 +30,7 @@ impl Readouts for World {
         out.extend(self.last_operation_readouts());
         out.extend(self.replica_readouts(key));
         out.extend(self.counter_readouts());
-        out.push(Readout::count("stale-reads", self.stats.stale as usize, ""));
+        out.push(Readout::count("stale-reads", self.stats().stale as usize, ""));
         out.push(Readout::count("in-both", self.overlap_of_clients(key).shared().into(), ""));
         out.extend(summary::readouts(self));
         if self.setup.settings.data_centres > 1 && !self.has_stand_ins() {
@@ -43,7 +44,7 @@ impl Readouts for World {
     }
 
     fn pending_reason(&self, check: &Check) -> Option<String> {
-        pending::reason(self, check.key)
+        pending::reason(self, Invariant::of(check)?)
     }
 
     fn charts(&self) -> Vec<Chart> {
@@ -51,7 +52,7 @@ impl Readouts for World {
         let n = settings.replication_factor() as u32;
         let (r, w) = settings.needs();
         let behind = charts::k_staleness(n, r.into(), w.into()).filter(|_| settings.data_centres <= 1);
-        let latencies = (self.stats.finished() >= 20).then(|| charts::latencies(self));
+        let latencies = (self.stats().finished() >= 20).then(|| charts::latencies(self));
         latencies.into_iter().chain(behind).collect()
     }
 }
@@ -65,7 +66,7 @@ fn readout(key: &'static str, value: Option<f64>, text: String, unit: &'static s
 impl World {
     fn success_readouts(&self) -> Vec<Readout> {
         let mut out = Vec::new();
-        let stats = &self.stats;
+        let stats = self.stats();
         let rate = stats.stale_rate();
         let label =
             format!("stale, of {} so far; {}", count(stats.ok_reads, "successful read"), self.theory_of_stale_reads());
@@ -86,8 +87,8 @@ impl World {
     fn latency_readouts(&self, kind: OpKind) -> Vec<Readout> {
         let mut out = Vec::new();
         let (list, noun, keys) = match kind {
-            OpKind::Read => (&self.stats.read_latency, "read", ["read-median", "read-p99", "read-p999"]),
-            OpKind::Write => (&self.stats.write_latency, "write", ["write-median", "write-p99", "write-p999"]),
+            OpKind::Read => (&self.stats().read_latency, "read", ["read-median", "read-p99", "read-p999"]),
+            OpKind::Write => (&self.stats().write_latency, "write", ["write-median", "write-p99", "write-p999"]),
         };
         if list.is_empty() {
             return out;
@@ -106,7 +107,7 @@ impl World {
     }
 
     fn message_readout(&self) -> Readout {
-        let stats = &self.stats;
+        let stats = self.stats();
         let finished = stats.finished();
         // The means per operation include unfinished operations, because the totals include their messages.
         let begun = finished + self.ops.iter().filter(|op| op.completed.is_none()).count() as u64;
@@ -158,9 +159,9 @@ impl World {
         let mut out = Vec::new();
         let n = self.setup.settings.replication_factor();
         let value = self.naming.value_noun();
-        if self.watch.newest(key) > 0 {
+        if self.watch().newest(key) > 0 {
             let copies = self.copies_of_newest(key);
-            let newest = self.watch.newest(key);
+            let newest = self.watch().newest(key);
             let label = format!(
                 "of {n} replicas hold {} for {}, or a newer {value}",
                 self.written_text(newest),
@@ -179,16 +180,16 @@ impl World {
     fn counter_readouts(&self) -> Vec<Readout> {
         let mut out = Vec::new();
         let count = |n: u64| (Some(n as f64), grouped(n as i64));
-        if self.watch.lost > 0 {
-            let (value, text) = count(self.watch.lost);
+        if self.watch().lost > 0 {
+            let (value, text) = count(self.watch().lost);
             out.push(readout("lost", value, text, "", "acknowledged writes that are stored nowhere any more".into()));
         }
-        if self.watch.dropped > 0 {
-            let (value, text) = count(self.watch.dropped);
+        if self.watch().dropped > 0 {
+            let (value, text) = count(self.watch().dropped);
             let label = "acknowledged writes that a concurrent write has replaced".into();
             out.push(readout("dropped", value, text, "", label));
         }
-        if let Some(hashes) = self.stats.hashes {
+        if let Some(hashes) = self.stats().hashes {
             let (value, text) = count(hashes);
             out.push(readout(
                 "hashes",
@@ -209,7 +210,7 @@ impl World {
     fn risk_beyond_sets(&self) -> Option<String> {
         let settings = &self.setup.settings;
         let value = self.naming.value_noun();
-        if self.watch.is_broken("stays-deleted") {
+        if self.watch().is_broken(Invariant::StaysDeleted) {
             return Some(format!("a deleted {value} has returned, which no quorum prevents"));
         }
         if let Some((_, day)) = self.keys().find_map(|key| self.coming_resurrection(key)) {
@@ -219,7 +220,7 @@ impl World {
         }
         let cause = if settings.deletes && !settings.repairs_within_grace_period() {
             "a tombstone can be purged before a repair"
-        } else if !self.calendar.failed_repairs.is_empty() {
+        } else if !self.failed_repairs().is_empty() {
             "a repair has failed"
         } else if self.nodes.iter().any(|node| node.wiped.is_some()) {
             "a disk was lost"
@@ -250,7 +251,7 @@ impl World {
             }
             (Promise::SameDataCentre, None) => "the quorums are sure to overlap only within a centre".into(),
             (Promise::Everywhere, Some(risk)) => format!("{sum}the quorums overlap, but {risk}"),
-            (Promise::Everywhere, None) if self.stats.stale > 0 => {
+            (Promise::Everywhere, None) if self.stats().stale > 0 => {
                 format!("{sum}the quorums overlap, so the cause is the order of timestamps, or a purged tombstone")
             }
             (Promise::Everywhere, None) => format!("{sum}in theory there are none{condition}"),
@@ -287,7 +288,7 @@ impl World {
 
     /// How many nodes have stored the newest acknowledged write of a key, or a later one. Hints do not count.
     pub fn copies_of_newest(&self, key: KeyId) -> u32 {
-        let newest = self.watch.newest(key);
+        let newest = self.watch().newest(key);
         let holds = |node: &&Node| {
             node.store.get(usize::from(key)).is_some_and(|held| held.iter().any(|version| version.value >= newest))
         };

@@ -1,9 +1,11 @@
 //! The results by which a whole run is judged.
 
 use super::readout;
+use crate::invariant::Invariant;
+use crate::protocol::place_replicas;
 use crate::settings::Settings;
 use crate::types::{ClientId, NodeId, OpKind, members, set_of};
-use crate::world::{World, place_replicas};
+use crate::world::World;
 use explainer::words::{number, percent_number};
 use explainer::{Ranked, Readout};
 
@@ -21,7 +23,7 @@ pub const RANKING: &[Ranked] = &[
 ];
 
 pub fn readouts(world: &World) -> [Readout; 10] {
-    let stats = &world.stats;
+    let stats = world.stats();
     let part_of = |key, part: u64, whole: u64| {
         Readout::word(key, Some((part as f64, format!("{} of {}", number(part), number(whole)))), "")
     };
@@ -33,14 +35,15 @@ pub fn readouts(world: &World) -> [Readout; 10] {
     let spare_for = |key, kind| {
         Readout::word(key, spare_replicas(world, &[kind]).map(|spare| (spare as f64, spare.to_string())), "")
     };
-    let goes_back = if world.watch.is_broken("monotonic-reads") { (1.0, "yes".into()) } else { (0.0, "no".into()) };
+    let goes_back =
+        if world.watch().is_broken(Invariant::MonotonicReads) { (1.0, "yes".into()) } else { (0.0, "no".into()) };
     let keys_down = share_of_keys_without_quorum(world);
     let label =
         if keys_down > 0.0 { "of all keys, also those not in the picture, lack a write or read quorum" } else { "" };
     [
         part_of("stale-total", stats.stale, stats.reads),
         part_of("failed-total", stats.finished() - stats.succeeded(), stats.finished()),
-        Readout::count("lost-total", world.watch.lost as usize, ""),
+        Readout::count("lost-total", world.watch().lost as usize, ""),
         Readout::count("hints-total", world.nodes.iter().map(|node| node.hints.len()).sum(), ""),
         Readout::word("goes-back", Some(goes_back), ""),
         Readout::word("spare", Some(spare), ""),

@@ -1,9 +1,10 @@
 //! Refuses the runs that Cassandra cannot reproduce. A setting is refused only if the run makes use of it.
 
 use super::level_name;
+use crate::observer::KEPT_OPS;
 use crate::settings::*;
 use crate::types::*;
-use crate::world::{KEPT_OPS, World};
+use crate::world::World;
 use link::Link;
 
 /// Each node is a JVM of about 600 MB.

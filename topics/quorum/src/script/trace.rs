@@ -1,8 +1,9 @@
 //! Runs the model one event at a time, and notes what happens to the cluster.
 
 use super::{Event, Operation, Script, Statement, Transit, level_name};
+use crate::protocol::Due;
 use crate::types::*;
-use crate::world::{Due, World};
+use crate::world::World;
 use explainer::{Actions, Simulation};
 use link::{Link, call};
 use sim::Micros;

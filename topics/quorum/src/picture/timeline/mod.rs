@@ -5,7 +5,8 @@
 
 mod plan;
 
-use draw::scene::{Scene, Subject, Token};
+use crate::subjects::SubjectKind;
+use draw::scene::{Scene, Token};
 use explainer::View;
 use explainer::words::{number, shortened};
 use histories::history::{History, Kind, Op, Outcome};
@@ -118,7 +119,7 @@ fn draw_key<'a>(sheet: &mut Sheet, history: &'a History, key: u32, broken: Optio
         // A thing reaches a little beyond its area.
         sketch.hit_area(
             area.inset(ROW_GAP / 2.0 + 1.0),
-            Subject { kind: "op", id: bar.op.id },
+            SubjectKind::Op.subject(bar.op.id),
             &history.describe_op(bar.op),
         );
         draw_bar(sketch, bar, area, plan.stacked);

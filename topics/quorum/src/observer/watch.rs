@@ -1,70 +1,21 @@
 //! Checks consistency guarantees during the simulation, and keeps the first counterexample to each.
 
+use super::{Freshness, Sealed};
+use crate::invariant::Invariant;
 use crate::model::entry::Entry;
 use crate::model::version::{self, Relation, Stamp};
 use crate::naming::found;
+use crate::protocol::{Protocol, Written};
 use crate::settings::Settings;
 use crate::subjects::op as op_subject;
 use crate::types::*;
-use crate::world::{World, Written};
-use explainer::Check;
-use explainer::report::{Claim, Violations};
+use crate::world::World;
+use explainer::report::Violations;
+use explainer::{Check, impossible};
 use histories::session::{Breach, Call, Guarantee, ObservedVersion, Sessions};
 use histories::zones;
 use sim::Micros;
 use std::rc::Rc;
-
-const CLAIMS: &[Claim] = &[
-    Claim::new(
-        "overlap",
-        "Every read is answered by a replica that acknowledged the newest write",
-        "A read heard from no replica that acknowledged the newest write",
-    ),
-    Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost"),
-    Claim::new(
-        "read-your-writes",
-        "A client sees its own writes, or later ones (read your writes)",
-        "A client missed its own write, which breaks “read your writes”",
-    ),
-    Claim::new(
-        "monotonic-reads",
-        "A client never sees a version with an older timestamp than before (monotonic reads)",
-        "A client saw an older version than before, which breaks “monotonic reads”",
-    ),
-    Claim::new(
-        "consistent-prefix",
-        "A client that sees a write also sees what was acknowledged before it (consistent prefix)",
-        "A client saw a write but missed an earlier one, which breaks “consistent prefix”",
-    ),
-    Claim::new(
-        "bounded-staleness",
-        "A read sees writes acknowledged longer ago than the staleness bound, or later ones",
-        "A read missed a write that was older than the staleness bound",
-    ),
-    Claim::new(
-        "strong",
-        "A read sees all writes acknowledged before it, or later ones (strong consistency)",
-        "A read missed an acknowledged write, which breaks strong consistency",
-    ),
-    Claim::new(
-        "linearizable",
-        "Each key behaves as if there were a single copy of it (linearizable)",
-        "A key did not behave like a single copy: it is not linearizable",
-    ),
-];
-/// The further claims of a run that has deletes.
-const CLAIMS_OF_DELETES: &[Claim] = &[
-    Claim::new(
-        "stays-deleted",
-        "A deleted value does not return once its tombstone is purged",
-        "A deleted value returned after its tombstone was purged",
-    ),
-    Claim::new(
-        "repair-in-time",
-        "After each delete, a repair is scheduled before its tombstone is purged",
-        "No repair is scheduled before a tombstone is purged",
-    ),
-];
 
 /// An acknowledged write. Some disk must still hold its version, or a newer one that replaced it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -77,7 +28,7 @@ struct AckedWrite {
 #[derive(Clone, Debug, Hash)]
 pub struct ConsistencyChecker {
     /// The consistency guarantees that were broken, each with the time and a counterexample.
-    broken: Violations,
+    broken: Violations<Invariant>,
     /// For each key, the acknowledged write that was invoked last; 0 if there is none.
     newest: Vec<Value>,
     /// For each key, the newest acknowledged versions.
@@ -126,24 +77,18 @@ impl ConsistencyChecker {
         self.purged.get(usize::from(key)).map_or(&[], |purged| purged)
     }
 
-    pub fn purge(&mut self, key: KeyId, tombstones: &[Entry]) {
-        if let Some(purged) = self.purged.get_mut(usize::from(key)) {
-            version::merge_all(Rc::make_mut(purged), tombstones);
-        }
+    pub fn is_broken(&self, check: Invariant) -> bool {
+        self.broken.contains(check)
     }
 
-    pub fn is_broken(&self, key: &str) -> bool {
-        self.broken.contains(key)
-    }
-
-    fn break_check(&mut self, key: &'static str, at: Micros, why: impl FnOnce() -> String) -> bool {
-        let fresh = !self.is_broken(key);
-        self.broken.add_with(key, at, why);
+    fn break_check(&mut self, check: Invariant, at: Micros, why: impl FnOnce() -> String) -> bool {
+        let fresh = !self.is_broken(check);
+        self.broken.add_with(check, at, why);
         fresh
     }
 }
 
-impl World {
+impl Protocol {
     /// Whether the write of `value` was acknowledged before the time `invoked`.
     fn before(&self, value: Value, invoked: Micros) -> bool {
         self.record(value).and_then(|written| written.acked).is_some_and(|acked| acked < invoked)
@@ -152,22 +97,54 @@ impl World {
     /// The version that a stale read missed. It was acknowledged before the read began, and is newer than what the read
     /// returned.
     fn missed(&self, op: &Op) -> Option<Value> {
-        if let Some(version) = op.newest_acked.iter().find(|version| !version::covers(&op.versions, version)) {
+        if let Some(version) =
+            op.freshness.0.newest_acked.iter().find(|version| !version::covers(&op.versions, version))
+        {
             return Some(version.value);
         }
-        let newest = self.record(op.newest)?;
-        let fresh = |version: &Entry| version.value == op.newest || !self.before(version.value, newest.invoked);
-        (!op.versions.iter().any(fresh)).then_some(op.newest)
+        let newest = self.record(op.freshness.0.newest)?;
+        let fresh =
+            |version: &Entry| version.value == op.freshness.0.newest || !self.before(version.value, newest.invoked);
+        (!op.versions.iter().any(fresh)).then_some(op.freshness.0.newest)
     }
 
-    pub(super) fn watch_invoked(&mut self, at: Micros, key: KeyId, kind: OpKind, id: OpId) {
-        if let Some(zones) = self.watch.zones.get_mut(usize::from(key)).filter(|_| kind == OpKind::Write) {
+    /// Notes what an operation that begins now must not miss.
+    pub(crate) fn watch_invoked(&mut self, at: Micros, key: KeyId, kind: OpKind, id: OpId) -> Sealed<Freshness> {
+        let watch = &mut self.observer.watch;
+        if let Some(zones) = watch.zones.get_mut(usize::from(key)).filter(|_| kind == OpKind::Write) {
             zones.begin(id, at);
+        }
+        Sealed(Freshness { newest: watch.newest(key), newest_acked: watch.newest_acked(key), stale: false, missed: 0 })
+    }
+
+    pub(crate) fn watch_purged(&mut self, key: KeyId, tombstones: &[Entry]) {
+        if let Some(purged) = self.observer.watch.purged.get_mut(usize::from(key)) {
+            version::merge_all(Rc::make_mut(purged), tombstones);
         }
     }
 
-    pub(super) fn watch_completed(&mut self, at: Micros, id: OpId) {
-        let Some(mut op) = self.op(id).cloned() else { return };
+    /// Counts, checks and logs an operation whose client has its result.
+    pub(crate) fn observe_completed(&mut self, at: Micros, id: OpId) {
+        if let Some(op) = self.op(id).cloned() {
+            self.observer.stats.count_completed(&op);
+        }
+        let before = self.observer.watch.is_broken(Invariant::Linearizable);
+        self.watch_completed(at, id);
+        let clash = !before && self.observer.watch.is_broken(Invariant::Linearizable);
+        // The event that is logged last becomes the caption. For a stale read, the caption should name the version that
+        // the read missed.
+        let stale = self.op(id).is_some_and(|op| op.freshness.0.stale);
+        if clash && stale {
+            self.log_clash(at, id);
+        }
+        self.log_completed(at, id);
+        if clash && !stale {
+            self.log_clash(at, id);
+        }
+    }
+
+    fn watch_completed(&mut self, at: Micros, id: OpId) {
+        let Some(mut op) = self.op(id).cloned() else { return impossible!("an operation is kept when it ends") };
         if op.outcome != Some(Outcome::Ok) {
             return;
         }
@@ -187,7 +164,12 @@ impl World {
     /// A read that lacks the prices which a delete has replaced has seen that delete, with or without its tombstone.
     fn with_implied_tombstones(&self, read: &Op) -> Versions {
         let mut seen = read.versions.clone();
-        let deletes = self.watch.purged(read.key).iter().chain(read.newest_acked.iter().filter(|it| it.is_tombstone));
+        let deletes = self
+            .observer
+            .watch
+            .purged(read.key)
+            .iter()
+            .chain(read.freshness.0.newest_acked.iter().filter(|it| it.is_tombstone));
         for tombstone in deletes {
             if read.versions.iter().all(|entry| entry.is_tombstone || !tombstone.covers(entry)) {
                 version::merge(Rc::make_mut(&mut seen), *tombstone);
@@ -196,24 +178,38 @@ impl World {
         seen
     }
 
+    /// Whether this is a price that an acknowledged delete had replaced, and whose tombstone has been purged.
+    fn is_resurrected(&self, key: KeyId, entry: &Entry) -> bool {
+        let had_replaced_it = |tombstone: &Entry| {
+            let was_acknowledged = self.record(tombstone.value).is_some_and(|delete| delete.acked.is_some());
+            was_acknowledged && entry.value < tombstone.value && tombstone.covers(entry)
+        };
+        !entry.is_tombstone && self.observer.watch.purged(key).iter().any(had_replaced_it)
+    }
+
+    fn holders_of_deleted_price(&self, key: KeyId) -> NodeSet {
+        let has_one = |node: &&NodeId| self.stored_versions(**node, key).iter().any(|it| self.is_resurrected(key, it));
+        self.replicas(key).iter().filter(has_one).fold(0, |set, node| set | 1 << node)
+    }
+
     fn watch_deleted(&mut self, at: Micros, read: &Op) {
         let Some(entry) = read.versions.iter().find(|entry| self.is_resurrected(read.key, entry)) else { return };
         let (read, name, price) =
             (self.call_name(read.id), self.naming.the_key(read.key), self.naming.value(entry.value));
-        self.watch.break_check("stays-deleted", at, || {
+        self.observer.watch.break_check(Invariant::StaysDeleted, at, || {
             format!("{read} returned {price} for {name}: a replica missed its delete, and the tombstone is purged")
         });
     }
 
     /// A deleted price is back, read or not, once a running replica has it and none has a tombstone to beat it.
-    pub(super) fn watch_resurrection(&mut self, at: Micros, key: KeyId) {
-        if self.watch.purged(key).is_empty() {
+    pub(crate) fn watch_resurrection(&mut self, at: Micros, key: KeyId) {
+        if self.observer.watch.purged(key).is_empty() {
             return;
         }
         let newest = self.newest_on_running_replicas(key);
         let Some(entry) = newest.iter().find(|entry| self.is_resurrected(key, entry)) else { return };
-        let (day, holders) = (self.calendar.today, self.replicas_with_deleted_price(key));
-        self.watch.break_check("stays-deleted", at, || {
+        let (day, holders) = (self.calendar.today, self.holders_of_deleted_price(key));
+        self.observer.watch.break_check(Invariant::StaysDeleted, at, || {
             let (price, name, holders) =
                 (self.naming.value(entry.value), self.naming.the_key(key), self.naming.nodes(holders));
             format!("On day {day}, the deleted {price} for {name} is on {holders}, and its tombstone is purged")
@@ -227,7 +223,7 @@ impl World {
             return;
         }
         let delete = self.call_name(write.id);
-        self.watch.break_check("repair-in-time", at, || {
+        self.observer.watch.break_check(Invariant::RepairInTime, at, || {
             format!(
                 "The tombstone of {delete} is purged on day {purged_on}, before any repair. From that day, a replica \
                  that has missed the delete can bring the {} back",
@@ -243,26 +239,31 @@ impl World {
             written.held = op.counted;
         }
         let since = |written: Option<&Written>| written.map_or(0, |written| written.invoked);
-        let latest = since(self.record(self.watch.newest(op.key)));
-        if let Some(newest) = self.watch.newest.get_mut(place).filter(|newest| **newest == 0 || latest <= op.invoked) {
+        let latest = since(self.record(self.observer.watch.newest(op.key)));
+        if let Some(newest) =
+            self.observer.watch.newest.get_mut(place).filter(|newest| **newest == 0 || latest <= op.invoked)
+        {
             *newest = op.value;
         }
-        if let Some(zones) = self.watch.zones.get_mut(place) {
+        if let Some(zones) = self.observer.watch.zones.get_mut(place) {
             zones.acknowledge(op.id, at);
         }
-        let Some(version) = op.versions.first().copied() else { return };
-        if let Some(newest_acked) = self.watch.newest_acked.get_mut(place) {
+        let Some(version) = op.versions.first().copied() else {
+            return impossible!("an acknowledged write has a version");
+        };
+        if let Some(newest_acked) = self.observer.watch.newest_acked.get_mut(place) {
             version::merge(Rc::make_mut(newest_acked), version);
         }
         let new = AckedWrite { version, invoked: op.invoked, acked: at };
-        let Some(kept) = self.watch.kept.get_mut(place) else { return };
+        let Some(kept) = self.observer.watch.kept.get_mut(place) else { return impossible!("each key is watched") };
         // Of two overlapping writes to a key, the store keeps one and drops the other without telling its client.
         // Vector clocks prevent that: they keep both writes as siblings, or show that one write had seen the other.
         let blind = |old: &AckedWrite| old.acked >= new.invoked && !matches!(version.stamp, Stamp::Vector(_));
         if kept.iter().any(|old| old.version.relation(&version) == Relation::After && old.acked >= new.invoked) {
-            self.watch.dropped += u64::from(!matches!(version.stamp, Stamp::Vector(_)));
+            self.observer.watch.dropped += u64::from(!matches!(version.stamp, Stamp::Vector(_)));
         } else {
-            self.watch.dropped += kept.iter().filter(|old| version.covers(&old.version) && blind(old)).count() as u64;
+            self.observer.watch.dropped +=
+                kept.iter().filter(|old| version.covers(&old.version) && blind(old)).count() as u64;
             kept.retain(|old| !version.covers(&old.version));
             kept.push(new);
         }
@@ -270,22 +271,26 @@ impl World {
     }
 
     /// Called when a disk changes: checks that every acknowledged write is still stored somewhere.
-    pub(super) fn watch_stored(&mut self, at: Micros, key: KeyId) {
-        let Some(kept) = self.watch.kept.get(usize::from(key)) else { return };
+    pub(crate) fn watch_stored(&mut self, at: Micros, key: KeyId) {
+        let Some(kept) = self.observer.watch.kept.get(usize::from(key)) else {
+            return impossible!("each key is watched");
+        };
         let gone = kept.iter().position(|kept| {
             let answers = |held: &Entry| {
                 *held == kept.version || held.covers(&kept.version) && !self.before(held.value, kept.invoked)
             };
-            !self.on_disk(key).chain(self.watch.purged(key)).any(answers)
+            !self.on_disk(key).chain(self.observer.watch.purged(key)).any(answers)
         });
         let Some(gone) = gone else { return };
-        let Some(kept) = self.watch.kept.get_mut(usize::from(key)).map(|kept| kept.remove(gone)) else { return };
+        let Some(kept) = self.observer.watch.kept.get_mut(usize::from(key)).map(|kept| kept.remove(gone)) else {
+            return;
+        };
         let value = kept.version.value;
         let winner = self.on_disk(key).find(|held| held.covers(&kept.version)).copied();
-        self.watch.lost += 1;
+        self.observer.watch.lost += 1;
         let (name, lost) = (self.naming.the_key(key), self.written_text(value));
         let winner_text = winner.map(|winner| self.written_text(winner.value));
-        let fresh = self.watch.break_check("durable", at, || match winner_text {
+        let fresh = self.observer.watch.break_check(Invariant::Durable, at, || match winner_text {
             Some(winner) => format!(
                 "{lost} for {name} was acknowledged, but {winner}, which had ended before {lost} began, has the later timestamp and replaces it"
             ),
@@ -300,7 +305,7 @@ impl World {
     }
 
     /// Every version of a key on any disk, including hints and the disks of crashed nodes.
-    pub(super) fn on_disk(&self, key: KeyId) -> impl Iterator<Item = &Entry> {
+    pub(crate) fn on_disk(&self, key: KeyId) -> impl Iterator<Item = &Entry> {
         self.nodes.iter().flat_map(move |node| {
             let store = node.store.get(usize::from(key)).into_iter().flat_map(|held| held.iter());
             let hints = node.hints.iter().filter(move |hint| hint.key == key);
@@ -310,19 +315,19 @@ impl World {
 
     fn watch_read(&mut self, at: Micros, op: &Op) {
         if let Some(missed) = self.missed(op) {
-            self.stats.stale += 1;
-            if let Some(op) = self.op_mut(op.id) {
-                (op.stale, op.missed) = (true, missed);
+            self.observer.stats.stale += 1;
+            if let Some(op) = self.live_op_mut(op.id) {
+                (op.freshness.0.stale, op.freshness.0.missed) = (true, missed);
             }
         }
         self.watch_zones(at, op);
-        let missed = self.record(op.newest).is_some_and(|newest| newest.held & op.counted == 0);
+        let missed = self.record(op.freshness.0.newest).is_some_and(|newest| newest.held & op.counted == 0);
         if missed {
-            let held = self.record(op.newest).map_or(0, |newest| newest.held);
+            let held = self.record(op.freshness.0.newest).map_or(0, |newest| newest.held);
             let (name, newest, read) =
-                (self.naming.the_key(op.key), self.written_text(op.newest), self.call_name(op.id));
+                (self.naming.the_key(op.key), self.written_text(op.freshness.0.newest), self.call_name(op.id));
             let (by, took) = (self.naming.nodes(op.counted), self.naming.nodes(held));
-            self.watch.break_check("overlap", at, || {
+            self.observer.watch.break_check(Invariant::Overlap, at, || {
                 format!("{read} was answered by {by}, but {newest} for {name} had been acknowledged by {took}")
             });
         }
@@ -332,7 +337,7 @@ impl World {
     fn watch_sessions(&mut self, at: Micros, op: &Op, call: &Call) {
         if op.kind == OpKind::Write {
             if let Some(version) = op.versions.first() {
-                self.watch.sessions.wrote(call, version);
+                self.observer.watch.sessions.wrote(call, version);
             }
             return;
         }
@@ -341,16 +346,16 @@ impl World {
             Some(ObservedVersion { write: written.op, begun: written.invoked, version: *version })
         };
         let sightings: Vec<ObservedVersion<Entry>> = op.versions.iter().filter_map(sighting).collect();
-        self.watch.sessions.read(call, &sightings);
+        self.observer.watch.sessions.read(call, &sightings);
         for guarantee in Guarantee::ALL {
-            if self.watch.is_broken(guarantee.key()) {
+            if self.observer.watch.is_broken(guarantee.into()) {
                 continue;
             }
-            let by_stamps = self.watch.sessions.breach(guarantee).cloned();
+            let by_stamps = self.observer.watch.sessions.breach(guarantee).cloned();
             let Some(breach) = by_stamps.or_else(|| self.hidden_write(guarantee, op, call)) else { continue };
             let bound = self.setup.settings.staleness_bound.micros();
             let words = breach.words(&|id| self.name_in_breach(&breach, id), bound);
-            self.watch.break_check(guarantee.key(), at, || words.trim_end_matches('.').to_string());
+            self.observer.watch.break_check(guarantee.into(), at, || words.trim_end_matches('.').to_string());
         }
     }
 
@@ -390,7 +395,7 @@ impl World {
     }
 
     /// “Ben’s read” or “Ann’s write of $9”.
-    pub(super) fn call_words(&self, id: OpId) -> String {
+    pub(crate) fn call_words(&self, id: OpId) -> String {
         let index = self.written.partition_point(|written| written.op < id);
         match self.written.get(index).filter(|written| written.op == id) {
             Some(written) if written.is_delete => {
@@ -408,7 +413,7 @@ impl World {
 
     /// Passes a read to the online check of linearizability.
     fn watch_zones(&mut self, at: Micros, op: &Op) {
-        if self.watch.is_broken("linearizable") {
+        if self.observer.watch.is_broken(Invariant::Linearizable) {
             return;
         }
         let returned = self.op(op.id).map(|read| read.versions.clone()).unwrap_or_default();
@@ -416,13 +421,15 @@ impl World {
             let of = |value: Value| self.record(value).map(|written| written.op);
             let read =
                 found(&returned).first().or(op.versions.last()).map(|version| of(version.value).unwrap_or(OpId::MAX));
-            let Some(zones) = self.watch.zones.get_mut(usize::from(op.key)) else { return };
+            let Some(zones) = self.observer.watch.zones.get_mut(usize::from(op.key)) else {
+                return impossible!("each key is watched");
+            };
             zones.read(op.id, op.invoked, read, at);
             let Some(clash) = zones.clash() else { return };
-            self.watch.clash = clash.ops();
+            self.observer.watch.clash = clash.ops();
         }
         let why = self.clash_clauses(op, &|id| self.call_name(id)).concat();
-        self.watch.break_check("linearizable", at, || why);
+        self.observer.watch.break_check(Invariant::Linearizable, at, || why);
     }
 
     /// Why a read has broken linearizability. The sentence may end after any clause. `name` names an operation.
@@ -431,7 +438,7 @@ impl World {
             let index = self.written.partition_point(|written| written.op < id);
             self.written_text(index as Value + 1)
         };
-        let mut clauses = match self.watch.zones.get(usize::from(read.key)).and_then(zones::Watch::clash) {
+        let mut clauses = match self.observer.watch.zones.get(usize::from(read.key)).and_then(zones::Watch::clash) {
             Some(clash) => clash.clauses(name, &value),
             None => {
                 let siblings = self.op(read.id).map(|read| self.naming.versions(&read.versions)).unwrap_or_default();
@@ -443,9 +450,28 @@ impl World {
         }
         clauses
     }
+}
 
-    pub(super) fn consistency_checks(&self) -> Vec<Check> {
-        let claims = CLAIMS.iter().chain(CLAIMS_OF_DELETES.iter().filter(|_| self.setup.settings.deletes));
-        claims.map(|claim| claim.judged(self.watch.broken.verdict(claim.key))).collect()
+impl World {
+    pub(crate) fn consistency_checks(&self) -> Vec<Check> {
+        let applicable = Invariant::ALL.iter().filter(|check| self.setup.settings.deletes || !check.needs_deletes());
+        applicable.map(|check| self.watch().broken.check(*check)).collect()
+    }
+
+    /// The replicas that have missed the key's latest delete, and the day on which its tombstone will be purged. `None`
+    /// if no replica has missed it, or if a repair is due before that day.
+    pub fn coming_resurrection(&self, key: KeyId) -> Option<(NodeSet, u32)> {
+        let (settings, today) = (&self.setup.settings, self.calendar.today);
+        let tombstone = *self.watch().newest_acked(key).iter().find(|entry| entry.is_tombstone)?;
+        let deleted_on = self.record(tombstone.value)?.day;
+        let purged_on = deleted_on + settings.grace_days;
+        let behind = self.replicas_behind(key, &[tombstone]);
+        // On the day of the delete, it may still be on its way.
+        let is_coming = deleted_on < today && today < purged_on && !settings.repairs_between(today, purged_on);
+        (is_coming && behind != 0).then_some((behind, purged_on))
+    }
+
+    pub fn replicas_with_deleted_price(&self, key: KeyId) -> NodeSet {
+        self.holders_of_deleted_price(key)
     }
 }

@@ -4,13 +4,13 @@
 use crate::model::level::Level;
 use crate::model::merkle::Diff;
 use crate::naming::{found, sentence};
+use crate::protocol::Protocol;
 use crate::settings::ConflictResolution;
 use crate::subjects::{self, node, op as op_subject};
 use crate::types::*;
-use crate::world::World;
 use draw::scene::Subject;
 use explainer::words::milliseconds_number;
-use explainer::{Tone, grouped};
+use explainer::{Event, Tone, grouped};
 use sim::Micros;
 use std::rc::Rc;
 
@@ -45,9 +45,9 @@ fn exception(op: &Op) -> Option<&'static str> {
     }
 }
 
-impl World {
+impl Protocol {
     /// Describes an operation, such as “write $9 for the mug”.
-    pub(super) fn op_text(&self, op: &Op) -> String {
+    pub(crate) fn op_text(&self, op: &Op) -> String {
         match op.kind {
             OpKind::Write if self.is_delete(op.value) => format!("delete {}", self.naming.value_of(op.key)),
             OpKind::Write => format!("write {} for {}", self.written_text(op.value), self.naming.the_key(op.key)),
@@ -55,10 +55,14 @@ impl World {
         }
     }
 
+    pub(crate) fn log_event(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
+        Rc::make_mut(&mut self.observer.events).push(Event { at, head: sentence(head), text, tone, subject });
+    }
+
     /// Logs an event that no user action caused, up to a limit of `MOST_REMARKS` such events.
-    pub(super) fn log_remark(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
-        self.remarks = self.remarks.saturating_add(1);
-        match self.remarks.cmp(&MOST_REMARKS) {
+    pub(crate) fn log_remark(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
+        self.observer.remarks = self.observer.remarks.saturating_add(1);
+        match self.observer.remarks.cmp(&MOST_REMARKS) {
             std::cmp::Ordering::Less => self.log_event(at, head, text, tone, subject),
             std::cmp::Ordering::Equal => {
                 let text = format!(
@@ -71,10 +75,10 @@ impl World {
     }
 
     fn own_op(&self, id: OpId) -> Option<&Op> {
-        self.op(id).map(|op| &**op).filter(|op| op.own)
+        self.live_op(id).filter(|op| op.own)
     }
 
-    pub(super) fn log_invoked(&mut self, at: Micros, id: OpId) {
+    pub(crate) fn log_invoked(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.own_op(id) else { return };
         let head = match op.kind {
             OpKind::Write if self.is_delete(op.value) => {
@@ -100,7 +104,7 @@ impl World {
         self.log_event(at, head, text, Tone::Plain, Some(subject));
     }
 
-    pub(super) fn log_refused(&mut self, at: Micros, id: OpId, down: NodeId, next: Option<NodeId>) {
+    pub(crate) fn log_refused(&mut self, at: Micros, id: OpId, down: NodeId, next: Option<NodeId>) {
         let Some(op) = self.own_op(id) else { return };
         let text = match next {
             Some(next) if self.dc(next) != self.dc(down) => format!(
@@ -121,7 +125,7 @@ impl World {
         );
     }
 
-    pub(super) fn log_coordinated(&mut self, at: Micros, id: OpId) {
+    pub(crate) fn log_coordinated(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.own_op(id) else { return };
         let (by, needed, missing) = (self.naming.node(op.coordinator), op.needed, op.missing);
         let (n, asked) = (self.replicas(op.key).len(), op.asked.count_ones() as usize);
@@ -153,7 +157,7 @@ impl World {
         self.log_event(at, head, text, Tone::Plain, Some(op_subject(id)));
     }
 
-    pub(super) fn log_reply(&mut self, at: Micros, id: OpId, from: NodeId) {
+    pub(crate) fn log_reply(&mut self, at: Micros, id: OpId, from: NodeId) {
         let Some(op) = self.own_op(id) else { return };
         let Some(reply) = op.replies.iter().rfind(|reply| reply.from == from && reply.at == at) else { return };
         let (by, level) = (self.naming.node(op.coordinator), self.level(op.kind));
@@ -178,7 +182,7 @@ impl World {
         self.log_event(at, head, text, Tone::Plain, Some(op_subject(id)));
     }
 
-    pub(super) fn log_speculation(&mut self, at: Micros, id: OpId, verb: &str, nodes: NodeSet) {
+    pub(crate) fn log_speculation(&mut self, at: Micros, id: OpId, verb: &str, nodes: NodeSet) {
         let Some(op) = self.own_op(id) else { return };
         let head = format!("{} {verb} {} as well.", self.naming.node(op.coordinator), self.naming.nodes(nodes));
         let text = format!(
@@ -188,21 +192,21 @@ impl World {
         self.log_event(at, head, text, Tone::Plain, Some(op_subject(id)));
     }
 
-    pub(super) fn log_discarded(&mut self, at: Micros, id: OpId, write: &Message) {
+    pub(crate) fn log_discarded(&mut self, at: Micros, id: OpId, write: &Message) {
         let Some(replica) = self.own_op(id).and(write.replica()) else { return };
         let head = format!("{} discards {}.", self.naming.node(replica), self.naming.versions(&write.versions));
         let text = "Cassandra drops a write that arrives after its timeout.".into();
         self.log_event(at, head, text, Tone::Warn, Some(op_subject(id)));
     }
 
-    pub(super) fn log_mismatch(&mut self, at: Micros, id: OpId) {
+    pub(crate) fn log_mismatch(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.own_op(id) else { return };
         let head = "The digests differ.".into();
         let text = format!("{} now asks for the versions themselves.", self.naming.node(op.coordinator));
         self.log_event(at, head, text, Tone::Warn, Some(op_subject(id)));
     }
 
-    pub(super) fn log_repairing(&mut self, at: Micros, id: OpId) {
+    pub(crate) fn log_repairing(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.own_op(id) else { return };
         let (by, versions) = (self.naming.node(op.coordinator), self.naming.versions(&op.versions));
         let head = format!("{} must store {versions} first.", self.naming.nodes(op.repairing));
@@ -210,7 +214,7 @@ impl World {
         self.log_event(at, head, text, Tone::Plain, Some(op_subject(id)));
     }
 
-    pub(super) fn log_background_repair(&mut self, at: Micros, id: OpId, stale: &[NodeId]) {
+    pub(crate) fn log_background_repair(&mut self, at: Micros, id: OpId, stale: &[NodeId]) {
         let Some(op) = self.own_op(id) else { return };
         let set = set_of(stale);
         let head = format!("{} repairs {}.", self.naming.node(op.coordinator), self.naming.nodes(set));
@@ -222,7 +226,7 @@ impl World {
         self.log_event(at, head, text, Tone::Plain, Some(op_subject(id)));
     }
 
-    pub(super) fn log_decided(&mut self, at: Micros, id: OpId) {
+    pub(crate) fn log_decided(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.own_op(id) else { return };
         let by = self.naming.node(op.coordinator);
         let (head, tone) = match (op.outcome, op.kind) {
@@ -271,10 +275,10 @@ impl World {
             (Some(Outcome::Ok), OpKind::Read) => format!("{who} gets {}.", self.naming.versions(found(&op.versions))),
             _ => format!("{who}’s {} of {} {}.", kind_text(op.kind), self.naming.value_of(op.key), outcome_text(&op)),
         };
-        if op.stale {
+        if op.freshness.0.stale {
             let text = format!(
                 "Stale: {} had been acknowledged before this read began. The read took {took} ms.",
-                self.written_text(op.missed)
+                self.written_text(op.freshness.0.missed)
             );
             return match op.own {
                 true => self.log_event(at, result, text, Tone::Warn, subject),
@@ -321,7 +325,7 @@ impl World {
         }
     }
 
-    pub(super) fn log_hint(&mut self, at: Micros, holder: NodeId, owner: NodeId, key: KeyId, stand_in: bool) {
+    pub(crate) fn log_hint(&mut self, at: Micros, holder: NodeId, owner: NodeId, key: KeyId, stand_in: bool) {
         let (a, b, name) = (self.naming.node(holder), self.naming.node(owner), self.naming.value_of(key));
         let text = if stand_in {
             format!("{a} stands in for {b}, so its answer counts. When {b} is back, {a} will send it {name}.")
@@ -333,7 +337,7 @@ impl World {
         self.log_remark(at, format!("{a} keeps a hint for {b}."), text, Tone::Plain, Some(node(holder)));
     }
 
-    pub(super) fn log_withheld_hints(&mut self, at: Micros, holder: NodeId, owners: NodeSet) {
+    pub(crate) fn log_withheld_hints(&mut self, at: Micros, holder: NodeId, owners: NodeSet) {
         for owner in members(owners) {
             let owner = self.naming.node(owner);
             let head = format!("{} keeps no hint for {owner}.", self.naming.node(holder));
@@ -342,7 +346,7 @@ impl World {
         }
     }
 
-    pub(super) fn log_replay(&mut self, at: Micros, holder: NodeId, owner: NodeId, key: KeyId, fresh: bool) {
+    pub(crate) fn log_replay(&mut self, at: Micros, holder: NodeId, owner: NodeId, key: KeyId, fresh: bool) {
         let head = format!("{} hands its hint over to {}.", self.naming.node(holder), self.naming.node(owner));
         let (b, name) = (self.naming.node(owner), self.naming.the_key(key));
         let text = match fresh {
@@ -352,15 +356,28 @@ impl World {
         self.log_remark(at, head, text, Tone::Plain, Some(node(owner)));
     }
 
-    pub(super) fn log_summary(&mut self, at: Micros) {
-        let s = &self.stats;
+    pub(crate) fn log_purge(&mut self, at: Micros, key: KeyId) {
+        let value = self.naming.value_noun();
+        let head = format!("Day {}: {}’s tombstone is purged.", self.calendar.today, self.naming.the_key(key));
+        let (text, tone) = match self.replicas_behind(key, self.observer.watch.purged(key)) {
+            0 => (format!("Its grace period is over. No replica has an older {value}."), Tone::Plain),
+            left => (
+                format!("Its grace period is over, but an older {value} is still on {}.", self.naming.nodes(left)),
+                Tone::Bad,
+            ),
+        };
+        self.log_remark(at, head, text, tone, Some(subjects::key(key)));
+    }
+
+    pub(crate) fn log_summary(&mut self, at: Micros) {
+        let s = &self.observer.stats;
         let head = format!("{} operations done so far.", grouped(s.finished() as i64));
         let [stale, reads, succeeded] = [s.stale, s.ok_reads, s.succeeded()].map(|count| grouped(count as i64));
         let text = format!("Of these, {succeeded} have succeeded. Stale: {stale} of {reads} successful reads.");
         self.log_event(at, head, text, Tone::Plain, None);
     }
 
-    pub(super) fn log_suspicion(&mut self, at: Micros, who: NodeSet, dead: NodeSet) {
+    pub(crate) fn log_suspicion(&mut self, at: Micros, who: NodeSet, dead: NodeSet) {
         let head = format!("{} consider{} {} dead.", self.naming.nodes(who), verb_ending(who), self.naming.nodes(dead));
         let text = format!(
             "Nothing has been heard from {} for {} ms.",
@@ -371,15 +388,15 @@ impl World {
         self.log_remark(at, head, text, Tone::Warn, subject);
     }
 
-    pub(super) fn log_heard(&mut self, at: Micros, b: NodeId) {
+    pub(crate) fn log_heard(&mut self, at: Micros, b: NodeId) {
         let head = format!("{} is heard from again.", self.naming.node(b));
         let text = format!("All nodes consider {} alive again and send it requests.", self.naming.node(b));
         self.log_remark(at, head, text, Tone::Plain, Some(node(b)));
     }
 
-    pub(super) fn log_compared(&mut self, at: Micros, a: NodeId, b: NodeId, differ: &[KeyId], found: &Diff) {
-        self.stats.hashes = Some(found.compared.len() as u64);
-        (self.stats.compared, self.stats.compared_at) = (Rc::new(found.compared.clone()), at);
+    pub(crate) fn log_compared(&mut self, at: Micros, a: NodeId, b: NodeId, differ: &[KeyId], found: &Diff) {
+        self.observer.stats.hashes = Some(found.compared.len() as u64);
+        (self.observer.stats.compared, self.observer.stats.compared_at) = (Rc::new(found.compared.clone()), at);
         let head = format!("{} and {} compare their Merkle trees.", self.naming.node(a), self.naming.node(b));
         // Do not log automatic anti-entropy rounds that find no difference.
         if differ.is_empty() && !self.setup.settings.anti_entropy_interval.is_zero() {
