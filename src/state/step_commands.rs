@@ -16,7 +16,19 @@ pub fn install() {
     INSTALLED.set(Some(&TABLE));
 }
 
-/// Defines each command as a method that calls its implementation, or returns the default if there are no steps.
+impl PageState {
+    /// A page without steps needs no table. On any other, the user is told that it is missing.
+    fn step_commands(&mut self) -> Option<&'static Table> {
+        let table = INSTALLED.get();
+        let has_steps = self.lesson.shown_step().is_some() || !self.lessons().is_empty();
+        if table.is_none() && has_steps {
+            self.messages.say("lesson", "the code for steps has not been loaded");
+        }
+        table
+    }
+}
+
+/// Defines each command as a method that calls its implementation, or returns the default without the table.
 macro_rules! commands {
     ($($visibility:vis fn $name:ident($($argument:ident: $type:ty),*) $(-> $result:ty)? = $implementation:ident;)*) => {
         struct Table {
@@ -27,7 +39,7 @@ macro_rules! commands {
 
         impl PageState {
             $($visibility fn $name(&mut self, $($argument: $type),*) $(-> $result)? {
-                INSTALLED.get().map(|table| (table.$name)(self, $($argument),*)).unwrap_or_default()
+                self.step_commands().map(|table| (table.$name)(self, $($argument),*)).unwrap_or_default()
             })*
         }
     };
@@ -46,4 +58,20 @@ commands! {
     pub fn attempt_setting(key: &str, value: &str) = attempt_setting_impl;
     pub(super) fn act_in_step(step: &Step, action: &str, name: &str) = act_in_step_impl;
     pub(super) fn check_own_step() = check_own_step_impl;
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::tests::open;
+
+    #[test]
+    fn a_command_without_the_table_says_so() {
+        let mut state = open("#/quorum?lesson=majority.2");
+        assert!(state.messages.all().is_empty());
+        INSTALLED.set(None);
+        state.go_back();
+        install();
+        assert_eq!(state.messages.all(), [link::Complaint::new("lesson", "the code for steps has not been loaded")]);
+    }
 }
