@@ -197,7 +197,7 @@ fn App() -> impl IntoView {
     let mut first = link_in_address();
     first.1.extend(bad_options);
     let requested = Rc::new(RefCell::new(first));
-    let requests = RwSignal::new(0u32);
+    let requests = State::new(0u32);
     let open_page = Rc::new(Cell::new(None::<PageContext>));
     // The page's own URL updates do not fire `hashchange`, so the event means that the reader followed a link or edited
     // the URL.
@@ -225,7 +225,7 @@ fn App() -> impl IntoView {
                 return;
             }
             *requested.borrow_mut() = (link, bad);
-            requests.update(|requests| *requests += 1);
+            requests.set(requests.get_untracked() + 1);
         }
     });
     let request_number = Memo::new(move |_| requests.get());

@@ -54,19 +54,19 @@ impl<T: Clone + Default + PartialEq + Send + Sync + 'static> State<T> {
 
 /// Notifies subscribers of a change in something that is too large, or changes too often, to be a signal itself.
 #[derive(Clone, Copy)]
-pub struct Trigger(RwSignal<u32>);
+pub struct Trigger(leptos::prelude::Trigger);
 
 impl Trigger {
     pub fn new() -> Trigger {
-        Trigger(RwSignal::new(0))
+        Trigger(Default::default())
     }
 
     pub fn track(self) {
         unsubscribe_on_cleanup();
-        let _ = self.0.try_get();
+        self.0.track();
     }
 
     pub fn notify(self) {
-        let _ = self.0.try_update(|n| *n = n.wrapping_add(1));
+        self.0.notify();
     }
 }
