@@ -60,7 +60,20 @@ function watchForVersions(registration) {
   offer(registration);
 }
 
-/** The worker stores what it hands on. This names what was loaded before it had the page, and the core of the app. */
+/** Every page of a topic loads its extras, and the front page loads none. @param {PerformanceEntry} resource */
+const opensTopic = ({ name }) => /_extras-\w+\.wasm$/.test(name);
+
+/** Stores the core of the app when the reader goes on to a topic. Until then, it has nothing to show. */
+function keepCoreWithFirstTopic() {
+  const observer = new PerformanceObserver((resources) => {
+    if (!resources.getEntries().some(opensTopic)) return;
+    observer.disconnect();
+    ask("keep", ["core"]).catch(() => {});
+  });
+  observer.observe({ type: "resource" });
+}
+
+/** The worker stores what it hands on. This names what was loaded before it had the page, and what comes next. */
 async function keepOpened() {
   const { serviceWorker } = navigator;
   const { active } = await serviceWorker.ready;
@@ -72,7 +85,11 @@ async function keepOpened() {
   const names = loaded.map(({ name }) => name.slice(folder.length)).filter((name) => !name.startsWith("stills/"));
   const wishes = [`${document.documentElement.dataset.page ?? "app"}.html`, ...names].map((name) => `file/${name}`);
   // eslint-disable-next-line no-restricted-properties -- optional: only Chromium has it
-  if (!navigator.connection?.saveData) wishes.push("core");
+  if (!navigator.connection?.saveData) {
+    const hasTopic = loaded.some(opensTopic);
+    wishes.push(hasTopic ? "core" : "front");
+    if (!hasTopic) keepCoreWithFirstTopic();
+  }
   if (matchMedia("(display-mode: standalone)").matches) wishes.push("all");
   await ask("keep", wishes);
 }

@@ -48,6 +48,7 @@ async function list() {
 const isWished = (file, wishes) => file.name === NOT_STORED
   || wishes.has("all")
   || wishes.has(`file/${withoutHash(file.name)}`)
+  || file.front && wishes.has("front")
   || file.core && wishes.has("core")
   || wishes.has(file.topic ? `topic/${file.topic}` : file.core ? "core" : "rest");
 

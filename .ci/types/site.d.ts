@@ -7,11 +7,12 @@ interface SiteFile {
   bytes: number;
   gzip: number;
   role: "figure" | "frame" | "post" | "site";
+  front: boolean;
   core: boolean;
   topic: string | null;
 }
 
-/** A wish is `all`, `core`, `rest` (the other files of no topic), `topic/SLUG` or `file/NAME`. */
+/** A wish is `all`, `front`, `core`, `rest` (the other files of no topic), `topic/SLUG` or `file/NAME`. */
 interface WorkerRequest {
   call: "keep" | "measure" | "forget";
   wishes: string[];

@@ -35,28 +35,22 @@ const FIGURE_MODULES: [&str; 13] = [
 /// The page of a figure, and what it loads besides the program.
 const FRAME: [&str; 9] =
     ["app.html", "boot.js", "start.js", "loader.js", "app.js", "worker.js", "style.css", "icon.svg", licences::NAME];
-/// How the names begin of the files that a first visit stores, so that the reader can go from an article to Explore and to
-/// Share without a network.
-const CORE: [&str; 19] = [
-    "app",
+/// How the names begin of the front page's files, which every first visit stores.
+const FRONT_PAGE: [&str; 5] = ["app", "front.wasm", "index.html", "link_parsers.wasm", "worker."];
+/// The files that are stored with the first topic, so that the reader can go from its article to Explore and to Share
+/// without a network. With those of the front page, they are the core.
+const SIMULATOR: [&str; 11] = [
     "article.wasm",
     "breaking.wasm",
     "calculator.wasm",
     "charts.wasm",
     "dialogs.wasm",
-    "editor.wasm",
     "export.wasm",
-    "figure.wasm",
     "figures.txt",
-    "front.wasm",
-    "index.html",
     "lessons/glossary.txt",
-    "link_parsers.wasm",
-    "own_figure.wasm",
     "prediction.wasm",
     "question_chart.wasm",
     "screens.wasm",
-    "worker.",
 ];
 /// How the names begin of files that are not listed: live figures replace the stills, and the others are for hosts.
 const UNLISTED: [&str; 5] = ["stills/", "sitemap.xml", "_headers", NOT_FOUND, WORKER];
@@ -97,10 +91,10 @@ fn purpose<'a>(name: &str, slugs: &[&'a str]) -> (Role, Option<&'a str>) {
     (role, topic)
 }
 
-/// The core includes the pictures of the front page's figures, and of the tiles that choose them.
-fn is_core(name: &str, topic: Option<&str>) -> bool {
+/// That includes the pictures of the front page's figures, and of the tiles that choose them.
+fn is_for_front_page(name: &str, topic: Option<&str>) -> bool {
     match topic {
-        None => CORE.iter().any(|start| name.starts_with(start)),
+        None => FRONT_PAGE.iter().any(|start| name.starts_with(start)),
         Some(slug) if name == format!("thumbnails/{slug}.svg") => Topics::Headline.slugs().contains(&slug),
         Some(_) => name.starts_with("front/"),
     }
@@ -126,8 +120,12 @@ pub fn add(
     let entry = |(name, gzip): (&String, &usize)| {
         let (bytes, (role, topic)) = (&site.files[name], purpose(&without_hash(name), slugs));
         let (role, digest) = (format!("{role:?}").to_lowercase(), pages.get(name).cloned().unwrap_or(digest(bytes)));
-        let is_core = is_core(&without_hash(name), topic);
-        json!({ "name": name, "digest": digest, "bytes": bytes.len(), "gzip": gzip, "role": role, "topic": topic, "core": is_core })
+        let is_front = is_for_front_page(&without_hash(name), topic);
+        let is_core = is_front || SIMULATOR.contains(&without_hash(name).as_str());
+        json!({
+            "name": name, "digest": digest, "bytes": bytes.len(), "gzip": gzip, "role": role, "topic": topic,
+            "front": is_front, "core": is_core,
+        })
     };
     let list = serde_json::to_vec(&Vec::from_iter(gzip.iter().map(entry)))?;
     let name = hashed_name(NAME, &list);
@@ -158,9 +156,9 @@ mod tests {
 
     #[test]
     fn a_first_visit_stores_the_pictures_of_the_first_screen() {
-        let of = |name| is_core(name, purpose(name, &["kafka", "raft"]).1);
+        let of = |name| is_for_front_page(name, purpose(name, &["kafka", "raft"]).1);
         assert!(["front/kafka.svg", "front/kafka-phone.svg", "thumbnails/kafka.svg"].into_iter().all(of));
-        assert!(!["thumbnails/raft.svg", "kafka.wasm"].into_iter().any(of));
+        assert!(!["thumbnails/raft.svg", "kafka.wasm", "screens.wasm"].into_iter().any(of));
     }
 
     #[test]

@@ -10,6 +10,7 @@ use crate::version::{BUILD, deploy};
 
 crate::tests::tests![
     a_first_visit_stores_what_was_opened,
+    the_simulator_is_stored_with_the_first_topic,
     with_save_data_nothing_else_is_loaded,
     everything_can_be_kept_and_removed,
     a_course_can_be_kept,
@@ -100,6 +101,22 @@ fn a_first_visit_stores_what_was_opened(page: &mut Page) -> Result<()> {
     page.wait_for(".home-frame")?;
     page.run("for (const image of document.images) image.loading = 'eager'", &[])?;
     page.wait_until("[...document.images].every((it) => it.complete && it.naturalWidth > 0)")
+}
+
+fn the_simulator_is_stored_with_the_first_topic(page: &mut Page) -> Result<()> {
+    page.as_built();
+    page.open("")?;
+    wait_until_stored(page)?;
+    equal("the module of Explore", page.take_requested()?.iter().find(|path| path.contains("screens-")), None)?;
+    page.follow("#/quorum")?;
+    page.wait_for(".tabs")?;
+    page.wait_until("caches.match(new URL('core', location.href)).then(Boolean)")?;
+    wait_until_stored(page)?;
+    let home = disconnect(page)?;
+    page.goto(&format!("{home}?from=a-bookmark#/quorum"))?;
+    page.wait_for(".tabs")?;
+    page.press("header", "Share")?;
+    page.wait_for("dialog .copy input")
 }
 
 fn with_save_data_nothing_else_is_loaded(page: &mut Page) -> Result<()> {
