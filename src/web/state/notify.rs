@@ -39,7 +39,6 @@ pub(super) fn notify(page: PageContext, changes: Changes) {
     }
     if changes.has(Changed::Input) {
         status.count_input_change();
-        page.studies().begin();
     }
     if changes.has(Changed::Playback) {
         frames::request(page);

@@ -1,13 +1,13 @@
 //! Computations that take longer than a frame (`Study`). They run in a worker, or in slices on the page if there is no
 //! worker.
 
-use super::{Host, PageContext, PageState};
+use super::{PageContext, PageState};
 use crate::web::dom::browser;
+use crate::web::dom::owned::effect;
 use crate::web::worker::WorkerHandle;
 use explainer::Study;
 use gloo_timers::callback::Timeout;
 use leptos::prelude::{Notify, Track};
-use link::frame::Show;
 
 /// The debounce delay between the last change of settings and the start of a computation.
 const CALM_MS: u32 = 400;
@@ -51,14 +51,18 @@ impl PageContext {
     }
 }
 
-fn are_shown(state: &PageState) -> bool {
-    let step_has_charts = state.lesson.step().is_some_and(|step| !step.charts.is_empty());
-    state.environment.host == Host::Window && (step_has_charts || state.environment.shows(Show::CHARTS))
-}
-
 impl Studies {
+    /// Computes the studies of each new input for as long as the calling component exists. They take up to a second of
+    /// processor time, so only a component that shows them calls this.
+    pub fn keep_current(self) {
+        effect(move || {
+            self.0.input_changes();
+            self.begin();
+        });
+    }
+
     /// Starts the computations for the run's current input, keeping results that are still valid.
-    pub(super) fn begin(self) {
+    fn begin(self) {
         self.0.borrow_mut(|state, devices| {
             let list = &mut devices.studies;
             if list.topic != state.entry.meta.slug {
@@ -69,9 +73,7 @@ impl Studies {
                 Some(index) => old.swap_remove(index),
                 None => study,
             };
-            if are_shown(state) {
-                list.all = state.run().studies().into_iter().map(keep).collect();
-            }
+            list.all = state.run().studies().into_iter().map(keep).collect();
             list.stopped = false;
             list.helper.iter().for_each(WorkerHandle::stop);
         });

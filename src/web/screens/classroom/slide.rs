@@ -104,6 +104,10 @@ fn Pictures(remote: Remote, step: &'static Step) -> impl IntoView {
         sim::decimal::fixed(height.map_or(1.0, |height| f64::from(room_height.get() / height)), 3)
     };
     crash_on_click(room, pane);
+    // The charts are computed while the class is still guessing.
+    if !step.charts.is_empty() {
+        page.studies().keep_current();
+    }
     let has_charts =
         Memo::new(move |_| !step.charts.is_empty() && (step.ask.is_none() || remote.with(Slideshow::is_revealed)));
     view! {

@@ -14,6 +14,7 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 #[component]
 fn RunPanels() -> impl IntoView {
     let page = use_page();
+    page.studies().keep_current();
     let count = page.input_memo(|state| state.run().charts().len());
     let sources = Memo::new(move |_| {
         let of_runs = (0..count.get()).flat_map(|index| page.sides().map(move |side| Source::Run(side, index)));
@@ -32,6 +33,7 @@ fn RunPanels() -> impl IntoView {
 #[component]
 fn StepPanels() -> impl IntoView {
     let page = use_page();
+    page.studies().keep_current();
     let explained = Memo::new(move |_| page.place().filter(|_| page.phase() == Phase::Explained));
     let panel = |key| view! { <ChartPanel from=Source::Named(key) /> };
     let panels = move |place: Option<_>| match place.and(page.with_untracked(|state| state.lesson.step())) {

@@ -172,6 +172,9 @@ const STUDIED: &str =
 fn a_computation_in_a_worker_can_be_stopped(page: &mut Page) -> Result<()> {
     page.before_load("const was = window.Worker; window.workers = 0; window.Worker = function (...a) { window.workers++; return new was(...a); }");
     page.open("#/quorum?w=1&r=1&load=100&span=5000&n=5")?;
+    page.wait_for(".stage canvas[width]")?;
+    std::thread::sleep(std::time::Duration::from_secs(1));
+    equal("workers while the charts are folded away", page.eval("window.workers")?, json!(0))?;
     page.charts()?;
     page.wait_until("[...document.querySelectorAll('.charts button')].some(b => b.textContent === 'Stop measuring')")?;
     page.run(
