@@ -232,7 +232,9 @@ fn Moment() -> impl IntoView {
     let page = use_page();
     let now = Memo::new(move |_| time::label(page.time().0, page.pace()));
     let width = move || format!("{}ch", time::label(page.time().1, page.pace()).chars().count());
-    view! { <span class="t" aria-hidden="true" style:min-width=width prop:textContent=move || now.get() /> }
+    // `textContent` would replace the text node ten times a second, and each time Chromium would compute the style of
+    // the whole page anew, because of its `:has()` selectors. A reactive text node is safe where nothing is translated.
+    view! { <span class="t" aria-hidden="true" translate="no" style:min-width=width>{move || now.get()}</span> }
 }
 
 #[component]
