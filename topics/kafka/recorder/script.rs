@@ -39,15 +39,15 @@ fn script(link: &str) -> Result<Value, String> {
 
     let values = Settings::SCHEMA.iter().enumerate();
     let values = values.map(|(index, spec)| (spec.key.into(), spec.write(settings.get(index)).into()));
-    let records = world.fates.iter().enumerate().map(|(id, record)| {
-        let topic = &*world.topics[usize::from(record.topic)].name;
+    let records = world.observer.fates.iter().enumerate().map(|(id, record)| {
+        let topic = &*world.cluster().topics[usize::from(record.topic)].name;
         json!({ "id": id, "at": record.made / MS, "producer": record.producer, "topic": topic, "key": record.key })
     });
-    let replicas = world.topics.iter().map(|topic| {
-        (topic.name.to_string(), topic.parts.iter().filter_map(|id| world.part(*id)).map(brokers).collect())
+    let replicas = world.cluster().topics.iter().map(|topic| {
+        (topic.name.to_string(), topic.parts.iter().map(|id| brokers(world.cluster().partition(*id))).collect())
     });
-    let timers = start.consumers.iter().filter(|it| it.up()).map(|consumer| {
-        json!({ "heartbeat": first_heartbeat(&start, consumer) / MS, "commit": consumer.inner.next_commit / MS })
+    let timers = start.consumers().iter().filter(|it| it.up()).map(|consumer| {
+        json!({ "heartbeat": first_heartbeat(&start, consumer) / MS, "commit": consumer.process.next_commit / MS })
     });
     Ok(json!({
         "link": link,
@@ -56,7 +56,7 @@ fn script(link: &str) -> Result<Value, String> {
         "actions": Vec::from_iter(actions.iter().map(|(at, action)| (at / MS, action.to_link()))),
         "records": Vec::from_iter(records),
         "replicas": Map::from_iter(replicas),
-        "coordinators": start.cluster.offsets.as_deref().map(brokers),
+        "coordinators": brokers(&start.cluster().offsets_partition),
         "timers": Vec::from_iter(timers),
     }))
 }
@@ -69,7 +69,7 @@ fn first_heartbeat(start: &World, consumer: &Consumer) -> Micros {
     let mut world = start.clone();
     while world.now < HEARTBEAT_SEARCH {
         world.advance(world.now + 10 * MS);
-        let mut sent = world.messages.iter().filter(|it| it.from == Place::Consumer(consumer.id));
+        let mut sent = world.observer.messages.iter().filter(|it| it.from == Place::Consumer(consumer.id));
         if let Some(heartbeat) = sent.find(|it| matches!(it.kind, MessageKind::Heartbeat | MessageKind::GroupHeartbeat))
         {
             return heartbeat.sent;

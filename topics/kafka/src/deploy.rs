@@ -1,11 +1,15 @@
 //! A deploy replaces the consumers one by one, and waits for a stable group before each step. A rolling deploy stops a
 //! consumer and starts it again. A surge deploy first starts a new consumer, and then stops the old one.
 
-use crate::consumer::{ConsumerStep, ConsumerTask};
-use crate::reports::{length, secs};
 use crate::subjects::consumer;
-use crate::types::{Consumer, ConsumerId, Phase};
-use crate::world::{MAX_CONSUMERS, Task, World};
+use crate::system::MAX_CONSUMERS;
+use crate::system::consumer::Consumer;
+use crate::system::consumer::ConsumerMessage;
+use crate::system::network::{Alarm, Message};
+use crate::system::report::Report;
+use crate::types::{ConsumerId, Phase};
+use crate::wording::{length, secs};
+use crate::world::World;
 use explainer::Tone;
 use explainer::words::count;
 use sim::{MS, Micros, SECOND};
@@ -59,10 +63,10 @@ impl World {
 
     /// Why no deploy can begin now.
     pub(super) fn deploy_obstacle(&self) -> Option<String> {
-        let running = self.consumers.iter().filter(|it| it.up()).count();
+        let running = self.consumers().iter().filter(|it| it.up()).count();
         if self.rollout.is_under_way() {
             Some("a second deploy cannot start before the first has ended".into())
-        } else if self.settings().surge && self.consumers.len() + running > MAX_CONSUMERS {
+        } else if self.settings().surge && self.consumers().len() + running > MAX_CONSUMERS {
             Some(format!("a surge deploy adds new consumers, but a run can have only {MAX_CONSUMERS}"))
         } else {
             None
@@ -72,21 +76,23 @@ impl World {
     /// The consumer for which the deploy waits, if it is down and will not start by itself.
     pub(super) fn deploy_blocker(&self) -> Option<ConsumerId> {
         let ((who, Stage::Restarting) | (_, Stage::Joining(who))) = self.rollout.current? else { return None };
-        if self.consumer(who)?.up() || self.start_time(who).is_some() { None } else { Some(who) }
+        if self.consumer(who)?.up() || self.system.start_time(who).is_some() { None } else { Some(who) }
     }
 
-    pub(super) fn deploy(&mut self, at: Micros) {
-        let waiting = VecDeque::from_iter(self.consumers.iter().filter(|it| it.up()).map(|it| it.id));
+    pub(super) fn deploy(&mut self) -> Result<(), String> {
+        if let Some(why) = self.deploy_obstacle() {
+            return Err(why);
+        }
+        let waiting = VecDeque::from_iter(self.consumers().iter().filter(|it| it.up()).map(|it| it.id));
         let size = waiting.len() as u32;
-        self.rollout = Deploy { began: at, size, waiting, stable_since: Some(0), ..Deploy::default() };
-        self.schedule_deploy_check(at);
+        self.rollout = Deploy { began: self.now, size, waiting, stable_since: Some(0), ..Deploy::default() };
+        self.set_alarm(self.now, Alarm::ContinueDeploy);
+        Ok(())
     }
 
-    fn schedule_deploy_check(&mut self, at: Micros) {
-        self.queue.schedule(at, Task::Consumer(ConsumerTask { who: 0, life: 0, step: ConsumerStep::Deploy }));
-    }
-
-    pub(super) fn continue_deploy(&mut self, at: Micros) {
+    pub(super) fn continue_deploy(&mut self) {
+        let at = self.system.net.now();
+        // A deploy without a running consumer has nothing to do.
         if !self.rollout.is_under_way() {
             return;
         }
@@ -94,11 +100,10 @@ impl World {
             && at >= until
         {
             let topics = self.consumer(old).map(|it| it.topics.clone()).unwrap_or_default();
-            let new = self.add_consumer(None, None, topics);
-            self.schedule_step(at, new, ConsumerStep::Start);
+            let new = self.add_consumer(topics);
             self.rollout.current = Some((old, Stage::Joining(new)));
         }
-        let is_stable = self.is_stage_done() && !self.in_progress();
+        let is_stable = self.is_stage_done() && !self.system.in_progress();
         let wait = if self.rollout.current.is_none() { 0 } else { STABLE_TIME };
         self.rollout.stable_since = if is_stable { self.rollout.stable_since.or(Some(at)) } else { None };
         if self.rollout.stable_since.is_some_and(|since| at >= since + wait) {
@@ -106,24 +111,24 @@ impl World {
             self.begin_next_stage(at);
         }
         if self.rollout.is_under_way() {
-            self.schedule_deploy_check(at + CHECK_INTERVAL);
+            self.set_alarm(at + CHECK_INTERVAL, Alarm::ContinueDeploy);
         }
     }
 
     fn is_stage_done(&self) -> bool {
-        let is_member = |who| self.consumer(who).is_none_or(|it| it.phase == Phase::Steady && !it.inner.closing);
+        let is_member = |who| self.consumer(who).is_none_or(|it| it.phase == Phase::Steady && !it.process.closing);
         match self.rollout.current {
             None => true,
             Some((_, Stage::Booting(_))) => false,
             Some((who, Stage::Restarting) | (_, Stage::Joining(who))) => is_member(who),
-            Some((old, Stage::Leaving)) => self.consumer(old).is_none_or(|it| !it.inner.closing),
+            Some((old, Stage::Leaving)) => self.consumer(old).is_none_or(|it| !it.process.closing),
         }
     }
 
     fn begin_next_stage(&mut self, at: Micros) {
         if let Some((old, Stage::Joining(_))) = self.rollout.current {
             if self.consumer(old).is_some_and(Consumer::up) {
-                self.close(at, old, None);
+                self.tell(Message::Consumer(old, ConsumerMessage::Close { restart_after: None }));
             }
             self.rollout.current = Some((old, Stage::Leaving));
             return;
@@ -132,15 +137,15 @@ impl World {
         let (is_surge, start_up) = (self.settings().surge, self.settings().restart_time.micros());
         self.rollout.current = Some((who, if is_surge { Stage::Booting(at + start_up) } else { Stage::Restarting }));
         if is_surge {
-            self.await_timer(at + start_up);
-            self.report_turn(at, who);
+            self.observe().record(Report::AwaitedTimer(at + start_up));
+            self.caption_turn(who);
         } else if self.consumer(who).is_some_and(Consumer::up) {
-            self.report_turn(at, who);
-            self.close(at, who, Some(start_up));
+            self.caption_turn(who);
+            self.tell(Message::Consumer(who, ConsumerMessage::Close { restart_after: Some(start_up) }));
         }
     }
 
-    fn report_turn(&mut self, at: Micros, who: ConsumerId) {
+    fn caption_turn(&mut self, who: ConsumerId) {
         let (left, start_up) = (self.rollout.waiting.len(), self.settings().restart_time.0);
         let next = if left == 0 { "It is the last one".into() } else { count(left, "more consumer") + " will follow" };
         let (does, how) = if self.settings().surge {
@@ -152,7 +157,7 @@ impl World {
             ("restarts", format!("It closes, is away for {start_up} s, and starts with the new code"))
         };
         let head = format!("Deploy: C{} {does}", who + 1);
-        self.push_event(at, head, format!("{how}. {next}."), Tone::Plain, Some(consumer(who)));
+        self.observe().add_event(head, format!("{how}. {next}."), Tone::Plain, Some(consumer(who)));
     }
 
     fn finish_deploy(&mut self, at: Micros) {
@@ -162,16 +167,11 @@ impl World {
         let text = format!(
             "It took {} and caused {}. Its longest pause of a partition was {}, and all pauses add up to {}.",
             secs(at - began),
-            count(self.rebalances_since(began), "rebalance"),
+            count(self.observer.rebalances_since(began), "rebalance"),
             length(pauses.longest),
             length(pauses.total)
         );
-        self.push_event(
-            at,
-            format!("The {} is done", self.deploy_name().to_ascii_lowercase()),
-            text,
-            Tone::Plain,
-            None,
-        );
+        let head = format!("The {} is done", self.deploy_name().to_ascii_lowercase());
+        self.observe().add_event(head, text, Tone::Plain, None);
     }
 }

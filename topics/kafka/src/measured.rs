@@ -26,7 +26,7 @@ impl ScriptId {
 impl World {
     /// `None` unless exactly this run was recorded. Also `None` until its rebalance is over, and our pauses are final.
     pub fn measured_longest_pause(&self) -> Option<Micros> {
-        if self.setup.is_pasted || self.in_progress() {
+        if self.setup.is_pasted || self.system.in_progress() {
             return None;
         }
         let mut rows = TABLE.lines().filter_map(|line| line.split_once(' '));

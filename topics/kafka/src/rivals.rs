@@ -103,17 +103,11 @@ impl World {
         }
     }
 
-    pub(super) fn start_rivals(&mut self, data: &Data) {
-        for variant in self.variants() {
-            if !variant.fits(self.settings()) {
-                self.rivals.push(World::named(
-                    &variant.applied_to(self.settings()),
-                    self.setup.seed,
-                    data,
-                    &self.setup.names,
-                ));
-            }
-        }
+    pub(super) fn new_rivals(&self, data: &Data) -> Vec<World> {
+        let others = self.variants().iter().filter(|variant| !variant.fits(self.settings()));
+        others
+            .map(|it| World::named(&it.applied_to(self.settings()), self.setup.seed, data, &self.setup.names))
+            .collect()
     }
 
     /// Whether deploys are compared, and the run has to go on because one of them is not done.
@@ -142,10 +136,10 @@ mod tests {
     use crate::settings::Action;
 
     fn assert_same_as_alone(beside: &str, variants: [(&str, &str); 3], actions: &[(f64, Action)]) {
-        let alone = variants.map(|it| sim::digest(&world(&[it], actions, 20.0).partitions));
+        let alone = variants.map(|it| sim::digest(&world(&[it], actions, 20.0).observer));
         for chosen in variants {
             let all = world(&[chosen, ("beside", beside)], actions, 20.0);
-            assert_eq!(Vec::from_iter(all.side_by_side().iter().map(|(_, run)| sim::digest(&run.partitions))), alone);
+            assert_eq!(Vec::from_iter(all.side_by_side().iter().map(|(_, run)| sim::digest(&run.observer))), alone);
         }
     }
 

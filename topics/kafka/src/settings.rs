@@ -3,7 +3,7 @@
 use crate::client::Client;
 use crate::group::types::Config;
 use crate::model::{Assignor, Protocol};
-use crate::world::MAX_PARTITIONS;
+use crate::system::MAX_PARTITIONS;
 use explainer::words::{count, number};
 use explainer::{Assignment, Kind, Millis, Percent, RealDefaults, RealName, Seconds, SettingRules};
 use serde::{Deserialize, Serialize};
@@ -569,6 +569,14 @@ impl Settings {
     /// Whether `onPartitionsRevoked` commits, and can have something to commit.
     pub fn commits_in_callback(&self) -> bool {
         self.commits_on_revocation && self.matters(Setting::CommitsOnRevocation)
+    }
+    /// Whether consumers process records in the poll loop rather than on a worker thread.
+    pub fn processes_in_poll_loop(&self) -> bool {
+        self.processing == Processing::Inline
+    }
+    /// Whether the assignor tries to leave partitions with the consumers that already read them.
+    pub fn is_sticky(&self) -> bool {
+        matches!(self.assignor, AssignorChoice::Sticky | AssignorChoice::CooperativeSticky | AssignorChoice::Uniform)
     }
     pub fn has_retry_topic(&self) -> bool {
         self.poison_share > Percent(0) && self.on_failure == OnFailure::RetryTopic

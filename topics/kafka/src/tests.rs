@@ -1,19 +1,19 @@
 //! Tests of whole runs: costs, checks and captions.
 
 use super::*;
-use crate::pauses::Pauses;
+use crate::observer::history::Pauses;
 use crate::picture::tests::world;
+use crate::queries::PartitionView;
 use crate::settings::{Action, Setting};
 use explainer::Verdict;
 use sim::MS;
-use std::rc::Rc;
 
 /// Consumers commit automatically even if no more records arrive, so a group that has read everything has no lag.
 #[test]
 fn a_group_that_has_read_everything_has_no_lag() {
     for assignor in ["range", "cooperative-sticky", "uniform"] {
         let run = world(&[("assignor", assignor), ("span", "10"), ("process", "20")], &[], 16.0);
-        assert_eq!((run.stats.processed, run.lag()), (run.stats.produced, 0), "{assignor}");
+        assert_eq!((run.observer.stats.processed, run.system.lag()), (run.observer.stats.produced, 0), "{assignor}");
         assert!(run.settled() <= 17 * SECOND, "{assignor}: {}", run.settled());
     }
 }
@@ -23,19 +23,19 @@ fn a_group_that_has_read_everything_has_no_lag() {
 fn who_is_out_is_not_waited_for() {
     let slow = [("consumers", "2"), ("rate", "1"), ("process", "1000"), ("spread", "0"), ("poll", "8")];
     let run = world(&slow, &[(2.0, Action::Slow(1, 30))], 20.0);
-    let over = run.rebalances.iter().filter(|it| it.ended.is_some()).count();
-    assert_eq!(over as i32, run.group_view().epoch - 1, "one for each generation");
-    let (first, second) = (&run.consumers[0], &run.consumers[1]);
+    let over = run.observer.rebalances.iter().filter(|it| it.ended.is_some()).count();
+    assert_eq!(over as i32, run.system.group_view().epoch - 1, "one for each generation");
+    let (first, second) = (&run.consumers()[0], &run.consumers()[1]);
     assert!(first.is_out() && !first.leads && !second.is_out() && second.leads);
-    assert!(run.rebalances.iter().all(|it| it.moved <= it.least), "who left has nothing that could stay");
+    assert!(run.observer.rebalances.iter().all(|it| it.moved <= it.least), "who left has nothing that could stay");
 }
 
 #[test]
 fn dead_letters_are_nobody_s() {
     let run = world(&[("bad", "8"), ("fail", "topics"), ("span", "20")], &[], 40.0);
-    let dead = run.topics.iter().find(|topic| topic.role == Role::DeadLetter).expect("a topic").parts[0];
-    assert!(run.part(dead).is_some_and(|part| part.end() > 0 && !run.is_read(part)));
-    assert_eq!((run.pauses(0, run.now).total, run.lag()), (0, 0));
+    let dead = run.cluster().topics.iter().find(|topic| topic.role == Role::DeadLetter).expect("a topic").parts[0];
+    assert!(run.part(dead).is_some_and(|part| part.end() > 0 && !run.cluster().is_read(part.partition)));
+    assert_eq!((run.pauses(0, run.now).total, run.system.lag()), (0, 0));
     // A record that is tried again is processed after later records with the same key.
     let order = run.checks().into_iter().find(|check| check.key == "order").expect("a check");
     assert!(matches!(order.verdict, Verdict::Broken(_, why) if why.contains("tries again")));
@@ -57,11 +57,11 @@ fn a_partition_without_a_leader_is_counted_apart() {
 fn without_members_nothing_changes_hands() {
     let crashes = [(2.0, Action::Crash(1)), (3.0, Action::Crash(2)), (4.0, Action::Crash(3))];
     let run = world(&[], &crashes, 80.0);
-    assert_eq!(run.group_view().state, "Empty");
-    assert!(run.rebalances.iter().all(|it| it.moved == 0 && it.least == 0));
+    assert_eq!(run.system.group_view().state.name(), "Empty");
+    assert!(run.observer.rebalances.iter().all(|it| it.moved == 0 && it.least == 0));
     // A first join is reported only once, though the member sends JoinGroup twice.
     let run = world(&[], &[(2.0, Action::Join)], 12.0);
-    assert_eq!(run.rebalances.iter().map(|it| &*it.cause).collect::<Vec<_>>(), ["C4 joins"]);
+    assert_eq!(run.observer.rebalances.iter().map(|it| &*it.cause).collect::<Vec<_>>(), ["C4 joins"]);
 }
 
 /// Pins two figures that lessons hard-code: an eager join leaves partitions unread for a total of 1 s with 6
@@ -77,7 +77,7 @@ fn what_an_eager_join_costs() {
 
 /// The headings and texts of all events.
 fn captions(run: &World) -> String {
-    run.events.iter().map(|it| format!("{}: {}\n", it.head, it.text)).collect()
+    run.observer.events.iter().map(|it| format!("{}: {}\n", it.head, it.text)).collect()
 }
 
 fn holds(run: &World, key: &str) -> bool {
@@ -94,10 +94,11 @@ fn after_an_unclean_election_new_records_are_read() {
             let settings = [&settings[..], &[("assignor", assignor), ("session", "10")]].concat();
             let acts: Vec<_> = falls.iter().cloned().chain(more).collect();
             let run = world(&settings, &acts, 90.0);
-            assert!(run.stats.lost > 0 && captions(&run).contains("KIP-320"), "{}", captions(&run));
-            let unread = |record: &&Record| run.fates.get(record.id as usize).is_some_and(|fate| fate.processed == 0);
-            let left = run.partitions.iter().flat_map(|part| part.log.iter()).filter(unread).count();
-            assert_eq!((left, run.lag()), (0, 0), "{assignor} {acts:?}");
+            assert!(run.observer.stats.lost > 0 && captions(&run).contains("KIP-320"), "{}", captions(&run));
+            let unread =
+                |record: &&Record| run.observer.fates.get(record.id as usize).is_some_and(|fate| fate.processed == 0);
+            let left = run.partitions().flat_map(|part| part.partition.log.iter()).filter(unread).count();
+            assert_eq!((left, run.system.lag()), (0, 0), "{assignor} {acts:?}");
         }
     }
 }
@@ -106,7 +107,11 @@ fn after_an_unclean_election_new_records_are_read() {
 #[test]
 fn too_few_in_sync_are_told_of_with_any_acks() {
     let run = world(&[("acks", "1"), ("min-isr", "3")], &[(5.0, Action::Fail(1))], 25.0);
-    assert!(run.stats.processed + 50 < run.stats.produced && captions(&run).contains("KIP-966"), "{}", captions(&run));
+    assert!(
+        run.observer.stats.processed + 50 < run.observer.stats.produced && captions(&run).contains("KIP-966"),
+        "{}",
+        captions(&run)
+    );
     assert!(run.settings().matters(Setting::MinInSync));
 }
 
@@ -114,13 +119,18 @@ fn too_few_in_sync_are_told_of_with_any_acks() {
 #[test]
 fn a_dead_broker_brings_news_of_partitions() {
     let run = world(&[], &[(2.0, Action::Grow("orders".into(), 3)), (6.0, Action::Fail(1))], 30.0);
-    assert!(run.partitions.iter().all(|part| matches!(part.holder(), Holder::Reads(_))), "{}", captions(&run));
+    assert!(run.partitions().all(|part| matches!(part.holder(), Holder::Reads(_))), "{}", captions(&run));
 }
 
 #[test]
 fn who_begins_to_read_still_has_it_in_hand() {
     let run = world(&[("work", "worker")], &[(5.0, Action::Leave(2))], 90.0);
-    assert_eq!((run.stats.processed, run.stats.skipped), (run.stats.produced, 0), "{}", captions(&run));
+    assert_eq!(
+        (run.observer.stats.processed, run.observer.stats.skipped),
+        (run.observer.stats.produced, 0),
+        "{}",
+        captions(&run)
+    );
     assert!(holds(&run, "processed"));
 }
 
@@ -129,13 +139,13 @@ fn who_begins_to_read_still_has_it_in_hand() {
 fn closing_gives_partitions_up_first() {
     for assignor in ["range", "cooperative-sticky", "uniform"] {
         let run = |until| world(&[("revoke", "4000"), ("assignor", assignor)], &[(2.0, Action::Leave(2))], until);
-        let members = |until| run(until).group_view().members.len();
+        let members = |until| run(until).system.group_view().members.len();
         assert_eq!((members(5.5), members(8.0)), (3, 2), "{assignor}");
-        assert!(run(5.5).partitions.iter().any(|part| part.holder() == Holder::Silent(1)), "nobody reads them");
+        assert!(run(5.5).partitions().any(|part| part.holder() == Holder::Silent(1)), "nobody reads them");
     }
     // A consumer that processes a batch for too long loses its membership, even if it is closing.
     let slow = [(2.0, Action::Slow(2, 20)), (3.0, Action::Leave(2))];
-    assert_eq!(world(&[("poll", "10")], &slow, 16.0).group_view().members.len(), 2);
+    assert_eq!(world(&[("poll", "10")], &slow, 16.0).system.group_view().members.len(), 2);
 }
 
 /// Only a cooperative rebalance has a second round.
@@ -169,8 +179,8 @@ fn static_members_are_told_of_as_they_are() {
     let slow = [("static", "on"), ("poll", "10")];
     let run = world(&slow, &[(2.0, Action::Slow(2, 30))], 20.0);
     assert!(captions(&run).contains("no LeaveGroup"), "{}", captions(&run));
-    assert!(run.partitions.iter().any(|part| part.holder() == Holder::Silent(1)), "they wait for it");
-    assert_eq!(run.group_view().members.len(), 3);
+    assert!(run.partitions().any(|part| part.holder() == Holder::Silent(1)), "they wait for it");
+    assert_eq!(run.system.group_view().members.len(), 3);
 }
 
 /// `onJoinPrepare` revokes partitions of topics that are no longer subscribed to, also in the cooperative protocol.
@@ -178,9 +188,9 @@ fn static_members_are_told_of_as_they_are() {
 fn an_unsubscribed_topic_is_given_up_before_joining() {
     let settings = [("assignor", "cooperative-sticky"), ("topics", "2"), ("process", "1"), ("rate", "1")];
     let run = world(&settings, &[(2.0, Action::Unsubscribe(1, "payments".into()))], 2.1);
-    let reads = |part: &&Rc<Partition>| part.holder() == Holder::Reads(0);
-    assert!(run.partitions.iter().filter(reads).all(|part| part.tp.topic == 0), "{}", captions(&run));
-    assert!(run.partitions.iter().any(|part| reads(&part)), "it keeps the others");
+    let reads = |part: &PartitionView| part.holder() == Holder::Reads(0);
+    assert!(run.partitions().filter(reads).all(|part| part.tp.topic == 0), "{}", captions(&run));
+    assert!(run.partitions().any(|part| reads(&part)), "it keeps the others");
 }
 
 #[test]
@@ -202,7 +212,7 @@ fn captions_have_a_reason_and_the_right_one() {
 /// Kafka's client says: `Heartbeat must be set lower than the session timeout`.
 #[test]
 fn a_session_is_longer_than_a_heartbeat_interval() {
-    let caveats = |settings| world(settings, &[], 0.0).setup.settings.caveats().len();
+    let caveats = |settings| world(settings, &[], 0.0).settings().caveats().len();
     assert_eq!(caveats(&[]), 0);
     assert_eq!(caveats(&[("session", "10"), ("heartbeat", "10")]), 1);
     assert_eq!(caveats(&[("session", "10"), ("heartbeat", "10"), ("assignor", "uniform")]), 0, "the broker’s interval");
@@ -214,7 +224,7 @@ fn a_session_is_longer_than_a_heartbeat_interval() {
 #[test]
 fn evenly_spread_keys_are_dealt_out_in_turn() {
     let run = world(&[("even", "on"), ("partitions", "4")], &[], 10.0);
-    for part in &run.partitions {
+    for part in &run.cluster().partitions {
         let keys = std::collections::BTreeSet::from_iter(part.log.iter().map(|record| record.key));
         assert_eq!(Vec::from_iter(keys), [part.number + 1, part.number + 5]);
     }

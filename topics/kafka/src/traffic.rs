@@ -1,8 +1,8 @@
 //! When a run's lag and delays look better than a real system's would: the producers stop, and the group catches up or
 //! pauses without traffic.
 
-use crate::reports::secs;
 use crate::settings::{MAX_RECORDS, Processing, Setting, Settings};
+use crate::wording::secs;
 use crate::world::World;
 use explainer::words::{count, duration, number, quantity};
 use sim::{MS, Micros, SECOND};
@@ -117,13 +117,13 @@ impl Settings {
 impl World {
     /// When the producers stopped, if they have.
     pub fn producers_stopped(&self) -> Option<Micros> {
-        let last_possible = self.fates.get(MAX_RECORDS - 1);
-        Some(last_possible.map_or(self.cluster.until, |record| record.made)).filter(|end| *end < self.now)
+        let last_possible = self.observer.fates.get(MAX_RECORDS - 1);
+        Some(last_possible.map_or(self.system.producers.until, |record| record.made)).filter(|end| *end < self.now)
     }
 
     /// Whether the producers have stopped at the limit of `MAX_RECORDS`, before the production time was over.
     pub fn is_cut_short(&self) -> bool {
-        self.producers_stopped().is_some() && self.cluster.until < self.settings().production_time.micros()
+        self.producers_stopped().is_some() && self.system.producers.until < self.settings().production_time.micros()
     }
 
     /// Whether a partition has been without a reader since the producers stopped.
@@ -134,6 +134,6 @@ impl World {
     /// Goes by the latest rate, even if the producers have stopped.
     pub fn overload(&self) -> Option<Overload> {
         let consumers = if self.rollout.is_under_way() { self.rollout.size as usize } else { self.shares().len() };
-        self.settings().overload(self.cluster.rate, consumers.min(self.most_readers()))
+        self.settings().overload(self.system.producers.rate, consumers.min(self.most_readers()))
     }
 }

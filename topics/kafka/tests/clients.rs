@@ -92,9 +92,9 @@ fn the_recorded_incidents_happen_in_the_model() {
             world.act(*at, action).unwrap();
         }
         world.advance(60 * sim::SECOND);
-        let stats = &world.stats;
+        let stats = &world.observer.stats;
         let ours = [
-            ("evictions", world.evictions.into()),
+            ("evictions", world.observer.stats.evictions.into()),
             ("skipped", stats.skipped),
             ("repeated", stats.again),
             ("lost", stats.lost),

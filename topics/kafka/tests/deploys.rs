@@ -3,8 +3,8 @@
 use super::same_numbers::texts;
 use crate::picture::tests::world;
 use crate::picture::timeline::Timeline;
+use crate::queries::waits::Wait;
 use crate::settings::{Action, Setting};
-use crate::waits::Wait;
 use crate::world::World;
 use explainer::{Diagram, Drawing, Gutters, Parts, Readouts, SettingRules, Simulation, View};
 use sim::{MS, SECOND};
@@ -34,10 +34,14 @@ fn words_with_parts(run: &World, parts: Parts) -> [String; 2] {
 #[test]
 fn each_stop_of_an_eager_group_is_a_rebalance() {
     let run = deployed(&[("net", "250")]);
-    assert!(run.rebalances.iter().any(|it| !it.follow_ups.is_empty()), "no rebalances overlap");
-    let stops = run.partitions.iter().map(|part| part.each_pause(0, run.now).count()).max();
-    assert_eq!(Some(run.rebalances_since(0) as usize), stops);
-    assert_eq!(run.rebalances_since(0) as i32, run.group_view().epoch - 1, "one for each new generation");
+    assert!(run.observer.rebalances.iter().any(|it| !it.follow_ups.is_empty()), "no rebalances overlap");
+    let stops = run.partitions().map(|part| part.history.each_pause(0, run.now).count()).max();
+    assert_eq!(Some(run.observer.rebalances_since(0) as usize), stops);
+    assert_eq!(
+        run.observer.rebalances_since(0) as i32,
+        run.system.group_view().epoch - 1,
+        "one for each new generation"
+    );
 }
 
 /// Members learn of a change at their next heartbeat, so the start-up time of a consumer is no part of a pause.
@@ -48,7 +52,7 @@ fn a_join_and_a_leave_for_each_consumer_pause_for_about_a_heartbeat() {
             let run = deployed(&[("assignor", assignor), ("surge", surge), ("restart", "20")]);
             let longest = run.pauses(0, run.now).longest;
             assert!((SECOND..heartbeat + 100 * MS).contains(&longest), "{assignor} {surge}: {longest}");
-            assert_eq!(run.rebalances_since(0), 8, "{assignor} {surge}");
+            assert_eq!(run.observer.rebalances_since(0), 8, "{assignor} {surge}");
         }
     }
 }
@@ -58,7 +62,10 @@ fn static_members_pause_each_partition_for_one_restart() {
     for assignor in ASSIGNORS {
         let run = deployed(&[("assignor", assignor), ("static", "on"), ("restart", "20")]);
         let pauses = run.pauses(0, run.now);
-        assert_eq!((pauses.longest / SECOND, pauses.total / SECOND, run.rebalances_since(0)), (20, 12 * 20, 0));
+        assert_eq!(
+            (pauses.longest / SECOND, pauses.total / SECOND, run.observer.rebalances_since(0)),
+            (20, 12 * 20, 0)
+        );
     }
 }
 
@@ -72,7 +79,7 @@ fn a_surge_keeps_all_capacity_and_replaces_every_consumer() {
             counts.push(run.shares().len());
         }
         assert_eq!((counts.iter().min(), counts.iter().max()), (Some(&fewest), Some(&most)), "{surge}");
-        assert_eq!(Vec::from_iter(run.consumers.iter().filter(|it| it.up()).map(|it| it.id)), running);
+        assert_eq!(Vec::from_iter(run.consumers().iter().filter(|it| it.up()).map(|it| it.id)), running);
     }
 }
 
@@ -81,7 +88,7 @@ fn a_surge_keeps_all_capacity_and_replaces_every_consumer() {
 fn a_surge_of_static_members_waits_for_their_sessions() {
     let run = deployed(&[("surge", "on"), ("static", "on")]);
     assert!(run.pauses(0, run.now).longest > 40 * SECOND);
-    assert!(run.setup.settings.caveats().iter().any(|(key, _)| *key == Setting::Surge));
+    assert!(run.settings().caveats().iter().any(|(key, _)| *key == Setting::Surge));
 }
 
 #[test]
@@ -139,7 +146,7 @@ fn a_brief_pause_is_in_milliseconds() {
     let run = deployed(&[]);
     let label = run.readouts().into_iter().find(|it| it.key == "stopped").expect("a readout").label;
     assert!(label.ends_with(" ms"), "{label}");
-    assert!(!run.events.iter().any(|it| it.text.contains(" 0.0 s")));
+    assert!(!run.observer.events.iter().any(|it| it.text.contains(" 0.0 s")));
 }
 
 #[test]
@@ -167,7 +174,7 @@ fn a_restart_is_said_to_outlast_the_session_if_static_members_rebalance() {
                 let [stage, _] = stage_and_strip(&run);
                 assert_eq!(stage.contains("outlasts session.timeout"), is_lost, "{settings:?}: {stage}");
             }
-            assert_eq!(run.rebalances_since(0) > 0, is_lost, "{settings:?}");
+            assert_eq!(run.observer.rebalances_since(0) > 0, is_lost, "{settings:?}");
             assert_eq!(run.settings().caveats().iter().any(|(key, _)| *key == Setting::RestartTime), is_lost);
         }
     }

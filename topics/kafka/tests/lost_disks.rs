@@ -9,16 +9,16 @@ fn only_what_the_leader_acknowledged_alone_is_lost_with_its_disk() {
     let actions = [(3.0, Fail(2)), (3.0, Fail(3)), (16.0, Wipe(1))];
     let run = |least| world(&[("partitions", "1"), ("min-isr", least)], &actions, 17.0);
     let alone = run("1");
-    assert!(alone.stats.lost > 0);
-    assert_eq!(alone.stats.lost, alone.stats.acked - alone.partitions[0].ends[1]);
-    assert_eq!(run("2").stats.lost, 0);
+    assert!(alone.observer.stats.lost > 0);
+    assert_eq!(alone.observer.stats.lost, alone.observer.stats.acked - alone.cluster().partitions[0].ends[1]);
+    assert_eq!(run("2").observer.stats.lost, 0);
 }
 
 #[test]
 fn a_replaced_disk_is_filled_from_the_new_leaders() {
     let run = world(&[("span", "20")], &[(3.0, Wipe(1)), (4.0, Replace(1))], 40.0);
-    assert_eq!((run.stats.lost, run.stats.processed), (0, run.stats.produced));
-    assert!(run.partitions.iter().all(|part| part.isr.len() == 3 && part.ends == [part.end(); 3]));
+    assert_eq!((run.observer.stats.lost, run.observer.stats.processed), (0, run.observer.stats.produced));
+    assert!(run.partitions().all(|part| part.isr.len() == 3 && part.ends == [part.end(); 3]));
 }
 
 #[test]
@@ -34,8 +34,8 @@ fn followers_delete_their_records_for_a_last_leader_that_comes_back_empty() {
         [(6.0, Fail(2)), (6.0, Fail(3)), (7.0, Wipe(1)), (20.0, Repair(2)), (20.0, Repair(3)), (22.0, Replace(1))];
     for least in ["1", "2"] {
         let run = world(&[("partitions", "1"), ("span", "5"), ("min-isr", least)], &actions, 30.0);
-        assert_eq!(run.stats.lost, run.stats.produced);
-        assert!((0..3).all(|place| run.partitions[0].stored_records(place).is_empty()));
+        assert_eq!(run.observer.stats.lost, run.observer.stats.produced);
+        assert!((0..3).all(|place| run.cluster().partitions[0].stored_records(place).is_empty()));
     }
 }
 

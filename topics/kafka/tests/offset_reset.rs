@@ -15,8 +15,8 @@ fn ended(settings: &[(&str, &str)], actions: &[(f64, Action)]) -> World {
 
 /// The records that were in a partition before it had its first reader.
 fn older_than_first_reader(run: &World) -> u64 {
-    let older = run.partitions.iter().map(|part| {
-        let first = part.holds.iter().find(|hold| hold.holder.reader().is_some()).expect("a reader");
+    let older = run.partitions().map(|part| {
+        let first = part.history.holds.iter().find(|hold| hold.holder.reader().is_some()).expect("a reader");
         part.log.iter().filter(|record| record.at < first.from).count() as u64
     });
     older.sum()
@@ -29,16 +29,22 @@ fn latest_skips_what_a_new_group_or_a_new_partition_already_has() {
         let latest = ended(&[setting, ("reset", "latest")], actions);
         let older = older_than_first_reader(&latest);
         assert!(older > 0, "{setting:?}");
-        assert_eq!((latest.stats.skipped, latest.stats.processed), (older, latest.stats.produced - older));
+        assert_eq!(
+            (latest.observer.stats.skipped, latest.observer.stats.processed),
+            (older, latest.observer.stats.produced - older)
+        );
         let earliest = ended(&[setting, ("reset", "earliest")], actions);
-        assert_eq!((earliest.stats.skipped, earliest.stats.processed), (0, earliest.stats.produced));
+        assert_eq!(
+            (earliest.observer.stats.skipped, earliest.observer.stats.processed),
+            (0, earliest.observer.stats.produced)
+        );
     }
 }
 
 #[test]
 fn a_running_group_never_resets() {
     let run = ended(&[("reset", "latest"), ("session", "10")], &[(0.5, Action::Crash(1))]);
-    assert_eq!(run.stats.skipped, 0);
+    assert_eq!(run.observer.stats.skipped, 0);
 }
 
 /// Kafka's `SubscriptionState.allConsumed` has every partition with a position, even if that is 0.
@@ -46,20 +52,23 @@ fn a_running_group_never_resets() {
 fn an_automatic_commit_covers_a_partition_that_is_still_empty() {
     let actions = [(0.0, Action::Rate(0)), (15.0, Action::Crash(1)), (16.0, Action::Rate(20))];
     let run = ended(&[("reset", "latest"), ("begin", "empty"), ("session", "10")], &actions);
-    assert!(run.stats.produced > 100);
-    assert_eq!((run.stats.skipped, run.stats.processed), (0, run.stats.produced));
+    assert!(run.observer.stats.produced > 100);
+    assert_eq!((run.observer.stats.skipped, run.observer.stats.processed), (0, run.observer.stats.produced));
 }
 
 #[test]
 fn the_second_group_begins_by_its_own_setting_and_disturbs_nobody() {
     let alone = ended(&[], &[]);
-    let logs = || alone.partitions.iter().flat_map(|part| part.log.iter());
+    let logs = || alone.partitions().flat_map(|part| part.partition.log.iter());
     let (older, all) = (logs().filter(|record| record.at < 10 * SECOND).count() as u64, logs().count() as u64);
     for (reset, skipped) in [("latest", older), ("earliest", 0)] {
         let run = ended(&[("second", "10"), ("second-reset", reset)], &[]);
         let billing = run.second_progress().expect("it has started");
         assert_eq!((billing.skipped, billing.read, billing.lag), (skipped, all - skipped, 0), "{reset}");
-        assert_eq!((&run.partitions, &run.stats), (&alone.partitions, &alone.stats));
+        assert_eq!(
+            (&run.cluster().partitions, &run.observer.stats),
+            (&alone.cluster().partitions, &alone.observer.stats)
+        );
     }
 }
 
@@ -67,7 +76,7 @@ fn the_second_group_begins_by_its_own_setting_and_disturbs_nobody() {
 fn the_second_group_finds_new_partitions() {
     let settings = [("second", "1"), ("second-reset", "earliest"), ("metadata", "20")];
     let run = ended(&settings, &[(2.0, Action::Grow("orders".into(), 3))]);
-    assert_eq!(run.second_progress().map(|it| it.read), Some(run.stats.produced));
+    assert_eq!(run.second_progress().map(|it| it.read), Some(run.observer.stats.produced));
 }
 
 #[test]

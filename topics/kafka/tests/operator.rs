@@ -1,10 +1,11 @@
 //! An operator's questions, at real settings.
 
 use super::same_numbers::texts;
-use crate::idle::IdleCause;
 use crate::picture::tests::world;
+use crate::queries::idle::IdleCause;
 use crate::settings::{Action, Setting};
-use crate::world::{MAX_PARTITIONS, World};
+use crate::system::MAX_PARTITIONS;
+use crate::world::World;
 use explainer::{Actions, Drawing, Explainer, Player, Readouts, SettingRules, View};
 
 fn at_end(query: &str) -> Box<dyn Player> {
@@ -85,7 +86,7 @@ fn idle_consumers_add_no_capacity() {
 #[test]
 fn too_many_partitions_are_cut_with_a_warning() {
     let run = world(&[("topics", "50"), ("partitions", "100")], &[], 0.0);
-    assert_eq!((run.topics.len(), run.partitions.len()), (50, MAX_PARTITIONS));
+    assert_eq!((run.cluster().topics.len(), run.cluster().partitions.len()), (50, MAX_PARTITIONS));
     assert!(run.settings().caveats().iter().any(|(setting, _)| *setting == Setting::Partitions));
 }
 

@@ -1,7 +1,7 @@
 //! Whatever has failed, and whenever: once everything runs again, the group reads every partition to its end.
 
+use crate::observer::invariants::Invariant;
 use crate::picture::tests::world;
-use crate::recovery::CHECK;
 use crate::settings::Action;
 use explainer::{Actions, LinkAction, Simulation, Verdict};
 use sim::random::{Stream, stream};
@@ -56,9 +56,11 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
             }
         }
         run.advance(150 * SECOND);
-        let has_subscriber = run.consumers.iter().any(|it| it.up() && !it.topics.is_empty());
+        let has_subscriber = run.consumers().iter().any(|it| it.up() && !it.topics.is_empty());
         let is_read = |id| run.part(id).unwrap().holder().reader().is_some() && run.waiting_in(id) == 0;
-        if (has_subscriber && !run.rows().all(is_read)) || run.watch.broken.verdict(CHECK) != Verdict::Holds {
+        if (has_subscriber && !run.cluster().rows().all(is_read))
+            || run.observer.invariants.broken.verdict(Invariant::Recovers) != Verdict::Holds
+        {
             stuck.push(link);
         }
     }
@@ -69,10 +71,10 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
 #[test]
 fn the_check_finds_a_consumer_that_waits_for_ever() {
     let mut run = world(&[("consumers", "1")], &[(1.0, Action::Restart(1))], 5.0);
-    while !run.consumers[0].up() {
+    while !run.consumers()[0].up() {
         run.advance(run.now + MS);
     }
-    run.consumer_mut(0).unwrap().inner.awaits_join = true;
+    std::rc::Rc::make_mut(&mut run.system.consumers[0]).process.awaits_join = true;
     run.advance(60 * SECOND);
-    assert!(matches!(run.watch.broken.verdict(CHECK), Verdict::Broken(..)));
+    assert!(matches!(run.observer.invariants.broken.verdict(Invariant::Recovers), Verdict::Broken(..)));
 }

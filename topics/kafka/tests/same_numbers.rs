@@ -68,14 +68,14 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
         let settings = Vec::from_iter(CHOICES.iter().map(|(key, values)| (*key, *pick(&mut random, values))));
         let what = format!("run {seed}, {settings:?}");
         let mut run = world(&settings, &[], 0.0);
-        let (mut total, mut longest, mut current) = (0, 0, vec![0; run.partitions.len()]);
+        let (mut total, mut longest, mut current) = (0, 0, vec![0; run.cluster().partitions.len()]);
         for at in (STEP..=40 * SECOND).step_by(STEP as usize) {
             run.advance(at);
             if [2 * SECOND, 9 * SECOND].contains(&at) {
                 // An action that is impossible now is left out.
                 run.act(at, pick(&mut random, &ACTIONS)).ok();
             }
-            for (part, pause) in run.partitions.iter().zip(&mut current) {
+            for (part, pause) in run.partitions().zip(&mut current) {
                 *pause = if part.holder().reader().is_none() { *pause + STEP } else { 0 };
                 total += STEP.min(*pause);
                 longest = longest.max(*pause);
@@ -84,12 +84,12 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
                 assert_pictures_agree(&run, &what);
             }
         }
-        let pauses: u64 = run.partitions.iter().map(|part| part.each_pause(0, run.now).count() as u64).sum();
+        let pauses: u64 = run.partitions().map(|part| part.history.each_pause(0, run.now).count() as u64).sum();
         for (key, seen, tolerance) in [("longest", longest, STEP), ("unread", total, pauses * STEP)] {
             let shown = (readout(&run, key).value.expect(key) * SECOND as f64).round() as Micros;
             assert!(shown.abs_diff(seen) <= tolerance, "{what}: {key} is {shown}, but {seen} was seen");
         }
-        let empty = run.partitions.iter().filter(|part| part.log.is_empty()).count();
+        let empty = run.partitions().filter(|part| part.log.is_empty()).count();
         assert!(run.settings().keys == 0 || run.keyless().len() == empty, "{what}");
     }
 }
@@ -97,6 +97,6 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
 #[test]
 fn a_share_has_its_base() {
     let run = world(&[], &[], 0.3);
-    let records: usize = run.partitions.iter().map(|part| part.log.len()).sum();
+    let records: usize = run.partitions().map(|part| part.log.len()).sum();
     assert!(records > 0 && readout(&run, "busiest").text.ends_with(&format!("% of {records}")));
 }

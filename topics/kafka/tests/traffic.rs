@@ -18,7 +18,7 @@ fn has_caveat(run: &World, setting: Setting) -> bool {
 #[test]
 fn the_limit_of_records_is_told_where_it_ends_the_traffic() {
     let run = world(&[QUICK_GROUP, &[("rate", "5000"), ("copies", "1")]].concat(), &[], 10.0);
-    let (last, stopped) = (run.fates.last().expect("a record").made, run.producers_stopped().expect("a stop"));
+    let (last, stopped) = (run.observer.fates.last().expect("a record").made, run.producers_stopped().expect("a stop"));
     assert!((last..last + 10 * MS).contains(&stopped) && stopped < 9 * SECOND);
     assert!(has_caveat(&run, Setting::ProductionTime) && label(&run, "lag").contains("producers have stopped"));
     let [stage, strip] = stage_and_strip(&run);
@@ -47,7 +47,8 @@ fn the_capacity_in_the_warning_is_what_a_busy_group_processes() {
     for change in [("batch", "10"), ("batch", "1"), ("work", "worker"), ("consumers", "8")] {
         let busy = [("rate", "500"), ("process", "30"), ("keys", "1000"), ("copies", "1"), ("commit", "after"), change];
         let run = world(&busy, &[], 20.0);
-        let (told, measured) = (run.overload().expect("an overload").capacity, run.stats.processed as f64 / 20.0);
+        let (told, measured) =
+            (run.overload().expect("an overload").capacity, run.observer.stats.processed as f64 / 20.0);
         assert!((0.95..1.02).contains(&(measured / told)), "{change:?}: {measured} of {told}");
         assert!(
             has_caveat(&run, if change == ("batch", "1") { Setting::MaxPollRecords } else { Setting::ProcessingTime }),

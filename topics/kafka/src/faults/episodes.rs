@@ -1,10 +1,10 @@
 //! The faults that the search can inject.
 
-use crate::cluster::{consecutive_brokers, topic_name};
 use crate::names::CONSUMERS;
-use crate::outage;
+use crate::names::broker_name;
 use crate::settings::{Action, OffsetReset, Settings};
 use crate::subjects::{broker, consumer, partition, producer};
+use crate::system::cluster::{consecutive_brokers, topic_name};
 use crate::types::{BrokerId, ConsumerId};
 use explainer::Player;
 use explainer::faults::{Episode, FaultKind, Move};
@@ -146,7 +146,7 @@ impl Episodes<'_> {
 }
 
 fn on_broker(id: BrokerId, action: fn(u32) -> Action, does: &str) -> Move {
-    Move::fault(action(broker(id).id), format!("{} {does}", outage::name(id))).about(broker(id))
+    Move::fault(action(broker(id).id), format!("{} {does}", broker_name(id))).about(broker(id))
 }
 
 fn recovery(step: Move) -> Move {

@@ -3,6 +3,7 @@
 use super::wording::{self, Wording};
 use super::{USUAL_REPLICAS, remedies};
 use crate::client::Client;
+use crate::observer::invariants::Invariant;
 use crate::settings::{Acks, Commit, Processing, Setting, Settings};
 use explainer::faults::{Guarantee, Premise};
 use explainer::pasted::Pasted;
@@ -69,7 +70,7 @@ impl Case<'_> {
             self.open_default(Setting::Acks, "acks")
         };
         Guarantee {
-            check: "acked",
+            check: Invariant::Acked.key(),
             title: "No acknowledged record is lost",
             parts: vec!["producers", "brokers"],
             remedies: remedies::against_loss(settings),
@@ -102,7 +103,7 @@ impl Case<'_> {
 
     fn stored_once(&self) -> Guarantee {
         Guarantee {
-            check: "stored-once",
+            check: Invariant::StoredOnce.key(),
             title: "No record is stored twice",
             parts: vec!["producers", "brokers", "whole"],
             remedies: remedies::against_duplicates(self.settings),
@@ -130,7 +131,7 @@ impl Case<'_> {
         let is_unknown = settings.client == Client::Unknown && settings.commit == Commit::Auto;
         let reason = "the client is not known, and librdkafka’s automatic commits can skip a record";
         Guarantee {
-            check: "processed",
+            check: Invariant::Processed.key(),
             title: "No record is skipped",
             parts: vec!["offsets", "whole"],
             remedies: remedies::against_skips(settings),
@@ -172,7 +173,7 @@ impl Case<'_> {
             false => None,
         };
         Guarantee {
-            check: "processed-once",
+            check: Invariant::ProcessedOnce.key(),
             title: "No record is processed twice",
             parts: vec!["offsets", "whole"],
             remedies: remedies::against_repeats(settings),

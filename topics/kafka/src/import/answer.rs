@@ -6,7 +6,7 @@ use super::link::text;
 use super::whatif::{CASES, Case, MAX_DEPLOYED, Outcome, WhatIf};
 use crate::Settings;
 use crate::picture::what_if;
-use crate::world::{MAX_CONSUMERS, MAX_PARTITIONS};
+use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
 use draw::chart::{Cell, Chart, Heads, Plot};
 use draw::scene::Scene;
 use explainer::own_data::{Finding, judge};

@@ -5,7 +5,7 @@ use super::described::*;
 use super::facts::{Key, Snapshot};
 use super::topics::Cluster;
 use crate::settings::Setting;
-use crate::world::{MAX_CONSUMERS, MAX_PARTITIONS};
+use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Played {

@@ -6,7 +6,7 @@
 use super::described::*;
 use crate::import;
 use crate::settings::Setting;
-use crate::world::{MAX_CONSUMERS, MAX_PARTITIONS};
+use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
 use explainer::words::count;
 use explainer::{Import, OwnData, SettingSpec};
 use link::{encode_value, shorten};

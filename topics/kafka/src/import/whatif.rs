@@ -3,6 +3,7 @@
 
 use super::described::Data;
 use crate::World;
+use crate::queries::PartitionView;
 use crate::settings::{Action, AssignorChoice, InitialGroup, Settings};
 use crate::types::*;
 use explainer::{Actions, Seconds, Simulation};
@@ -164,14 +165,14 @@ impl WhatIf {
 
     fn begin(&mut self, mut world: World, case: Case) -> Option<Busy> {
         let reads = |part: &PartId| world.part(*part).is_some_and(|part| matches!(part.holder(), Holder::Reads(_)));
-        let read: Vec<PartId> = world.rows().filter(reads).collect();
-        let before = world.partitions.len();
+        let read: Vec<PartId> = world.cluster().rows().filter(reads).collect();
+        let before = world.cluster().partitions.len();
         let acts: Vec<Action> = match case {
             Case::Crash => {
                 // If the only consumer crashes, nobody takes over.
-                world.consumers.iter().filter(|it| it.up()).nth(1)?;
-                let most = world.consumers.iter().filter(|it| it.up()).map(|it| it.claims.len()).max()?;
-                let victim = world.consumers.iter().find(|it| it.up() && it.claims.len() == most)?.id;
+                world.consumers().iter().filter(|it| it.up()).nth(1)?;
+                let most = world.consumers().iter().filter(|it| it.up()).map(|it| it.claims.len()).max()?;
+                let victim = world.consumers().iter().find(|it| it.up() && it.claims.len() == most)?.id;
                 self.victim = self.victim.or(Some(victim));
                 vec![Action::Crash(u32::from(victim) + 1)]
             }
@@ -179,9 +180,9 @@ impl WhatIf {
             Case::Double => {
                 let read_of = |topic: &&Topic| topic.parts.iter().any(|part| read.contains(part));
                 let grow = |topic: &Topic| Action::Grow(topic.name.to_string(), topic.parts.len() as u32);
-                world.topics.iter().filter(read_of).map(grow).collect()
+                world.cluster().topics.iter().filter(read_of).map(grow).collect()
             }
-            Case::Deploy if world.consumers.len() > MAX_DEPLOYED => return None,
+            Case::Deploy if world.consumers().len() > MAX_DEPLOYED => return None,
             Case::Deploy => vec![Action::Deploy],
         };
         if acts.is_empty() || read.is_empty() {
@@ -196,26 +197,28 @@ impl WhatIf {
 
 impl Busy {
     /// The partitions that should have a reader after the change: those that had one before it, and new ones.
-    fn parts(&self) -> impl Iterator<Item = &Partition> {
-        let new = (self.before..self.world.partitions.len()).map(|part| part as PartId);
+    fn parts(&self) -> impl Iterator<Item = PartitionView<'_>> {
+        let new = (self.before..self.world.cluster().partitions.len()).map(|part| part as PartId);
         self.read.iter().copied().chain(new).filter_map(|part| self.world.part(part))
     }
 
     fn is_quiet(&self) -> bool {
         let rolling = self.world.rollout.is_under_way();
-        !rolling && !self.world.in_progress() && self.parts().all(|part| matches!(part.holder(), Holder::Reads(_)))
+        !rolling
+            && !self.world.system.in_progress()
+            && self.parts().all(|part| matches!(part.holder(), Holder::Reads(_)))
     }
 
     fn outcome(&self) -> Outcome {
         let end = self.quiet.unwrap_or(self.at);
         let (mut unread, mut longest) = (0, 0);
         for part in self.parts() {
-            let pauses = part.pauses(CHANGE_TIME, end);
+            let pauses = part.history.pauses(CHANGE_TIME, end);
             unread += pauses.total;
             longest = longest.max(pauses.longest);
         }
-        let moved = self.world.rebalances.iter().filter(|it| it.began >= CHANGE_TIME).map(|it| it.moved).sum();
-        let rebalances = self.world.rebalances_since(CHANGE_TIME);
+        let moved = self.world.observer.rebalances.iter().filter(|it| it.began >= CHANGE_TIME).map(|it| it.moved).sum();
+        let rebalances = self.world.observer.rebalances_since(CHANGE_TIME);
         Outcome { moved, unread, longest, rebalances, took: self.quiet.map(|quiet| quiet - CHANGE_TIME) }
     }
 }

@@ -4,7 +4,9 @@ use super::Picture;
 use super::cards::{HIGHEST_HAND, card_in, draw_ground, members_track};
 use super::notes::note_text;
 use crate::names::colour_of;
-use crate::types::{ConsumerId, PartId, Partition, Rebalance};
+use crate::observer::rebalances::Rebalance;
+use crate::queries::PartitionView;
+use crate::types::{ConsumerId, PartId};
 use draw::motion::{between, ease};
 use draw::scene::Token;
 use explainer::words::{count, listed, number};
@@ -34,7 +36,7 @@ impl Picture<'_> {
     pub(super) fn draw_assignment(&self, sketch: &mut Sketch) {
         if !self.fits_on_table() {
             self.draw(sketch);
-        } else if self.rows.iter().any(|(_, part)| self.owner_before(part).is_some()) {
+        } else if self.rows.iter().any(|(_, part)| self.owner_before(*part).is_some()) {
             self.draw_before_and_after(sketch);
         } else {
             self.draw_first_deal(sketch);
@@ -42,7 +44,7 @@ impl Picture<'_> {
     }
 
     fn draw_first_deal(&self, sketch: &mut Sketch) {
-        let topics = &self.world.topics;
+        let topics = &self.world.cluster().topics;
         let line = LINE_HEIGHT * sketch.em;
         let all_topics =
             Track::share(1.5 * topics.len() as f32).at_most(HIGHEST_TOPIC * sketch.em * topics.len() as f32);
@@ -58,7 +60,7 @@ impl Picture<'_> {
             let pack = packs.in_row(in_pack(sketch, index, 0));
             sketch.label(self.topic_label(sketch, index as u16, pack.w).small(), Place::above(pack));
         }
-        for who in &self.world.consumers {
+        for who in self.world.consumers() {
             let hand = self.column_of(sketch, table, who.id);
             draw_ground(sketch, hand);
             self.draw_member(sketch, table.in_row(members), who, Text::soft(""));
@@ -94,7 +96,7 @@ impl Picture<'_> {
         for (name, row) in names.into_iter().zip(rows) {
             sketch.label(name, Place::right_in(margin.in_row(row)));
         }
-        for who in &self.world.consumers {
+        for who in self.world.consumers() {
             self.draw_member(sketch, table.in_row(members), who, Text::soft(""));
             let [old_hand, new_hand] = rows.map(|row| self.column_of(sketch, row, who.id));
             draw_ground(sketch, old_hand);
@@ -129,15 +131,15 @@ impl Picture<'_> {
     }
 
     fn finished_rebalance(&self) -> Option<&Rebalance> {
-        self.world.rebalances.last().filter(|it| it.ended.is_some())
+        self.world.observer.rebalances.last().filter(|it| it.ended.is_some())
     }
 
-    fn owner_after(&self, part: &Partition) -> Option<ConsumerId> {
+    fn owner_after(&self, part: PartitionView) -> Option<ConsumerId> {
         self.finished_rebalance().and(part.holder().owner())
     }
 
-    fn hands(&self, hand_of: &dyn Fn(&Partition) -> Hand) -> Vec<Hand> {
-        self.rows.iter().map(|(_, part)| hand_of(part)).collect()
+    fn hands(&self, hand_of: &dyn Fn(PartitionView) -> Hand) -> Vec<Hand> {
+        self.rows.iter().map(|(_, part)| hand_of(*part)).collect()
     }
 
     /// The consumer that holds the card with this index, and the card's area in its hand.
@@ -176,7 +178,7 @@ impl Picture<'_> {
         if !self.is_dealt() {
             return note_text("Each card is a partition.", "They are dealt once the group has formed.");
         }
-        let consumers = &self.world.consumers;
+        let consumers = self.world.consumers();
         let most = consumers.iter().map(|it| it.claims.len()).max().unwrap_or(0);
         let fewest = consumers.iter().map(|it| it.claims.len()).min().unwrap_or(0);
         let share = |cards: usize| {
@@ -194,9 +196,11 @@ impl Picture<'_> {
     }
 
     fn moves_note(&self) -> Text {
-        let Some(rebalance) = self.world.rebalances.last() else { return note_text("Each card is a partition.", "") };
+        let Some(rebalance) = self.world.observer.rebalances.last() else {
+            return note_text("Each card is a partition.", "");
+        };
         if !self.is_dealt() {
-            return note_text(&(self.world.with_names(&rebalance.cause) + "."), "The assignor deals again.");
+            return note_text(&(self.world.naming().with_names(&rebalance.cause) + "."), "The assignor deals again.");
         }
         let head = format!("The assignor has moved {}.", count(rebalance.moved, "partition"));
         if rebalance.moved > rebalance.least {

@@ -3,7 +3,8 @@
 use super::logs::Log;
 use super::{Extra, Picture};
 use crate::subjects;
-use crate::types::{BrokerId, Disk};
+use crate::system::cluster::Disk;
+use crate::types::BrokerId;
 use draw::scene::Token;
 use explainer::words::number;
 use sketch::sizes::{CELL_CORNER, LINE_HEIGHT};
@@ -15,7 +16,7 @@ pub const HEAD_HEIGHT: Em = Em(3.0);
 impl Picture<'_> {
     /// Once a broker has failed, or while writes are refused, brokers show unasked. A phone lacks the room.
     pub(super) fn has_brokers(&self, size: Size) -> bool {
-        let has_trouble = self.world.brokers.iter().any(|it| it.life > 0)
+        let has_trouble = self.world.cluster().brokers.iter().any(|it| it.life > 0)
             || self.rows.iter().any(|(id, _)| self.world.refuses_writes(*id));
         self.shows(Extra::Brokers) || (size != Size::Phone && has_trouble)
     }
@@ -27,8 +28,8 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_brokers(&self, sketch: &mut Sketch, area: Area, logs: &[Log]) {
-        for (broker, id) in self.world.brokers.iter().zip(0..) {
-            let column = area.column(usize::from(id), self.world.brokers.len());
+        for (broker, id) in self.world.cluster().brokers.iter().zip(0..) {
+            let column = area.column(usize::from(id), self.world.cluster().brokers.len());
             let (caption, server) = column.top_part(HEAD_HEIGHT * sketch.em).split_top(LINE_HEIGHT * sketch.em);
             let name = format!("B{}", id + 1);
             sketch.hit_area(column, subjects::broker(id), &name);
@@ -39,10 +40,11 @@ impl Picture<'_> {
                 sketch.label(Text::name("Brokers").optional(), Place::left_of(server));
             }
             for log in logs {
-                let Some(replica) = log.part.replica(id).and_then(|it| log.part.followers.get(it)) else { continue };
+                let Some(replica) = log.part.replica(id) else { continue };
                 let mark = column.in_row(log.band).padded(sketch.space.tiny, 0.0).flattened_to(0.8 * column.w);
-                let is_lost = |id| self.world.fates.get(id as usize).is_some_and(|fate| fate.lost);
-                let records = replica.divergent.iter().map(|record| record.id).chain(replica.erased.iter().copied());
+                let is_lost = |id| self.world.observer.fates.get(id as usize).is_some_and(|fate| fate.lost);
+                let divergent = log.part.followers[replica].divergent.iter().map(|record| record.id);
+                let records = divergent.chain(log.part.history.erased(replica).iter().copied());
                 let lost = records.filter(|record| is_lost(*record)).count();
                 let is_in_sync = broker.up && log.part.isr.contains(&id);
                 let look = match lost {

@@ -2,8 +2,10 @@
 
 use super::Picture;
 use crate::names::colour_of;
+use crate::queries::PartitionView;
 use crate::subjects;
-use crate::types::{Consumer, ConsumerId, PartId, Partition};
+use crate::system::consumer::Consumer;
+use crate::types::{ConsumerId, PartId};
 use draw::scene::{Ink, Token};
 use explainer::words::number;
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, HAIRLINE, LINE_HEIGHT};
@@ -41,22 +43,22 @@ pub fn members_track(sketch: &Sketch) -> Track {
 
 impl Picture<'_> {
     pub(super) fn fits_on_table(&self) -> bool {
-        self.world.consumers.len() <= MOST_CONSUMERS && self.rows.len() <= MOST_CARDS
+        self.world.consumers().len() <= MOST_CONSUMERS && self.rows.len() <= MOST_CARDS
     }
 
     pub(super) fn column_of(&self, sketch: &Sketch, row: Area, who: ConsumerId) -> Area {
-        row.column(usize::from(who), self.world.consumers.len()).padded(sketch.space.small, 0.0)
+        row.column(usize::from(who), self.world.consumers().len()).padded(sketch.space.small, 0.0)
     }
 
     /// The consumer that owned a partition before the latest rebalance.
-    pub(super) fn owner_before(&self, part: &Partition) -> Option<ConsumerId> {
-        let began = self.world.rebalances.last().map_or(self.at, |it| it.began);
-        part.holds.iter().rev().filter(|hold| hold.from <= began).find_map(|hold| hold.holder.owner())
+    pub(super) fn owner_before(&self, part: PartitionView) -> Option<ConsumerId> {
+        let began = self.world.observer.rebalances.last().map_or(self.at, |it| it.began);
+        part.history.holds.iter().rev().filter(|hold| hold.from <= began).find_map(|hold| hold.holder.owner())
     }
 
     pub(super) fn draw_card(&self, sketch: &mut Sketch, area: Area, id: PartId, look: Look) {
         let Some(part) = self.world.part(id) else { return };
-        sketch.hit_area(area, subjects::partition(id), &self.world.part_name(id));
+        sketch.hit_area(area, subjects::partition(id), &self.world.naming().part_name(id));
         sketch.card(area, CELL_CORNER * sketch.em, look);
         let scale = (area.h / (SMALL_CARD * sketch.em)).max(1.0);
         let text = Text::name(&number(part.number)).scaled(scale).ink(look.text());
@@ -66,7 +68,7 @@ impl Picture<'_> {
     /// A consumer's gear over its name, in its column of a row.
     pub(super) fn draw_member(&self, sketch: &mut Sketch, row: Area, who: &Consumer, status: Text) {
         let seat = self.column_of(sketch, row, who.id);
-        let name = self.world.consumer_name(who.id);
+        let name = self.world.naming().consumer_name(who.id);
         let colour = colour_of(who.id);
         let (gear, caption) = seat.split_bottom(LINE_HEIGHT * sketch.em);
         let radius = gear.inset(sketch.space.tiny).shorter_side() / 2.0;
@@ -98,8 +100,12 @@ mod tests {
             for action in [Action::Join, Action::Leave(1)] {
                 let world = world(&[("assignor", assignor), ("consumers", "4")], &[(2.0, action)], 15.0);
                 let picture = Picture::new(&world, world.now, &view);
-                let moved = world.partitions.iter().filter(|it| picture.owner_before(it) != it.holder().owner());
-                assert_eq!(Some(moved.count() as u32), world.rebalances.last().map(|it| it.moved), "{assignor}");
+                let moved = world.partitions().filter(|it| picture.owner_before(*it) != it.holder().owner());
+                assert_eq!(
+                    Some(moved.count() as u32),
+                    world.observer.rebalances.last().map(|it| it.moved),
+                    "{assignor}"
+                );
             }
         }
     }

@@ -2,12 +2,13 @@
 
 use super::notes::note_text;
 use super::{Extra, Picture};
-use crate::journal::Batch;
 use crate::names::colour_of;
-use crate::reports::length;
+use crate::observer::journal::Batch;
 use crate::settings::InitialGroup;
 use crate::subjects;
-use crate::types::{Consumer, Phase};
+use crate::system::consumer::Consumer;
+use crate::types::Phase;
+use crate::wording::length;
 use draw::scene::Token;
 use explainer::words::{count, duration, number};
 use sim::{Micros, SECOND};
@@ -25,7 +26,7 @@ const LONG_BATCH: Micros = SECOND;
 
 impl Picture<'_> {
     pub(super) fn draw_causes(&self, sketch: &mut Sketch) {
-        let actors = 1 + self.world.consumers.len().min(MOST_CONSUMERS);
+        let actors = 1 + self.world.consumers().len().min(MOST_CONSUMERS);
         let lanes = actors + 1 + self.rows.len().min(MOST_PARTITION_LANES);
         let tracks = [
             sketch.lines(1),
@@ -38,7 +39,7 @@ impl Picture<'_> {
         let lane = |index| self.time_scale(plot.row(index, lanes).padded(0.0, plot.h / lanes as f32 / 10.0));
 
         self.draw_coordinators_lane(sketch, lane(0));
-        for (index, who) in (1..actors).zip(&self.world.consumers) {
+        for (index, who) in (1..actors).zip(self.world.consumers()) {
             self.draw_consumers_lane(sketch, lane(index), who);
         }
         let heading = plot.row(actors, lanes);
@@ -53,14 +54,21 @@ impl Picture<'_> {
 
     /// The times that a consumer has spent in a phase.
     fn times_in(&self, who: &Consumer, wanted: Phase) -> Vec<Range<Micros>> {
-        let ends = who.phases.iter().skip(1).map(|(from, _)| *from).chain([self.at]);
-        let phases = who.phases.iter().zip(ends).filter(|((from, phase), until)| *phase == wanted && from < until);
+        let all = &self.world.history_of(who).phases;
+        let ends = all.iter().skip(1).map(|(from, _)| *from).chain([self.at]);
+        let phases = all.iter().zip(ends).filter(|((from, phase), until)| *phase == wanted && from < until);
         phases.map(|((from, _), until)| *from..until).collect()
     }
 
     /// The times in which a consumer was down, after its first start.
     fn absences(&self, who: &Consumer) -> Vec<Range<Micros>> {
-        let started = who.phases.iter().find(|(_, phase)| *phase != Phase::Down).map_or(self.at, |(from, _)| *from);
+        let started = self
+            .world
+            .history_of(who)
+            .phases
+            .iter()
+            .find(|(_, phase)| *phase != Phase::Down)
+            .map_or(self.at, |(from, _)| *from);
         let mut times = self.times_in(who, Phase::Down);
         times.retain(|time| time.start > started);
         times
@@ -69,7 +77,8 @@ impl Picture<'_> {
     /// Until when the coordinator has kept the place of a member that was silent.
     fn kept_until(&self, who: &Consumer, silence: &Range<Micros>) -> Micros {
         let id = format!("C{} ", who.id + 1);
-        let removal = self.world.rebalances.iter().find(|it| silence.contains(&it.began) && it.cause.starts_with(&id));
+        let removal =
+            self.world.observer.rebalances.iter().find(|it| silence.contains(&it.began) && it.cause.starts_with(&id));
         removal.map_or(silence.end, |it| it.began).min(silence.start + self.world.settings().session_timeout.micros())
     }
 
@@ -78,7 +87,9 @@ impl Picture<'_> {
         let settings = self.world.settings();
         let delay = settings.initial_rebalance_delay.micros();
         let is_delayed = settings.initial_group == InitialGroup::Empty && delay > 0 && !settings.modern();
-        let Some(first) = self.world.rebalances.iter().next().filter(|_| is_delayed) else { return Vec::new() };
+        let Some(first) = self.world.observer.rebalances.iter().next().filter(|_| is_delayed) else {
+            return Vec::new();
+        };
         let waits = match first.ended {
             Some(ended) => ended.saturating_sub(first.began) / delay,
             None => self.at.saturating_sub(first.began).div_ceil(delay),
@@ -90,7 +101,7 @@ impl Picture<'_> {
         sketch.hit_area(lane.plot, subjects::COORDINATOR, "the group coordinator");
         sketch.label(Text::name("Coordinator").small().optional(), Place::left_of(lane.plot));
         draw_line(sketch, lane, &(0..self.at), Style::line(Token::Soft, HAIRLINE));
-        for who in &self.world.consumers {
+        for who in self.world.consumers() {
             let mut silences = self.times_in(who, Phase::Hung);
             if who.instance.is_some() {
                 silences.extend(self.absences(who));
@@ -107,7 +118,7 @@ impl Picture<'_> {
             let words = if index == 0 { "waits for more members" } else { "more came: waits again" };
             draw_bar(sketch, lane, time, Look::Tinted(Token::Ink), Text::new(words).or("waits"));
         }
-        for rebalance in self.world.rebalances.iter().skip(usize::from(!delays.is_empty())) {
+        for rebalance in self.world.observer.rebalances.iter().skip(usize::from(!delays.is_empty())) {
             let ends = rebalance.starts().skip(1).chain([rebalance.ended.unwrap_or(self.at)]);
             for (from, until) in rebalance.starts().zip(ends) {
                 let words = Text::new(&format!("rebalance, {}", length(until.saturating_sub(from)))).or("rebalance");
@@ -122,7 +133,7 @@ impl Picture<'_> {
     }
 
     fn draw_consumers_lane(&self, sketch: &mut Sketch, lane: TimeScale, who: &Consumer) {
-        let name = self.world.consumer_name(who.id);
+        let name = self.world.naming().consumer_name(who.id);
         let colour = colour_of(who.id);
         sketch.hit_area(lane.plot, subjects::consumer(who.id), &name);
         let mut title = self
@@ -167,9 +178,10 @@ impl Picture<'_> {
 
     /// The batches that kept a consumer from polling, each with its time.
     fn long_batches(&self, who: &Consumer) -> Vec<(Batch, Range<Micros>)> {
-        let journal = &self.world.journal;
+        let journal = &self.world.observer.journal;
         let mut long = Vec::new();
-        if !journal.has_all_batches() || !self.world.processes_in_poll_loop() || !self.shows(Extra::Fetched) {
+        if !journal.has_all_batches() || !self.world.settings().processes_in_poll_loop() || !self.shows(Extra::Fetched)
+        {
             return long;
         }
         for (age, batch) in journal.batches.iter().rev().filter(|it| it.who == who.id).enumerate() {
@@ -185,7 +197,7 @@ impl Picture<'_> {
         let world = self.world;
         let settings = world.settings();
         let pauses = world.pauses(0, self.at);
-        let rebalances = count(world.rebalances_since(0), "rebalance");
+        let rebalances = count(world.observer.rebalances_since(0), "rebalance");
         if let Some(note) = self.on_slow_batches() {
             return note.text;
         }
@@ -202,7 +214,7 @@ impl Picture<'_> {
             return note_text("Every partition has a consumer.", "");
         }
         let cost = format!("{rebalances}; longest pause {}.", length(pauses.longest));
-        for who in &world.consumers {
+        for who in world.consumers() {
             let name = self.consumer_name(who.id);
             if !self.times_in(who, Phase::Hung).is_empty() {
                 return note_text(&format!("{name} only froze."), &format!("That has caused {rebalances}."));
@@ -213,8 +225,8 @@ impl Picture<'_> {
                 return note_text(&(name + head), &cost);
             }
         }
-        let batches = world.consumers.iter().flat_map(|who| self.long_batches(who));
-        let last = world.rebalances.last().map_or(0..0, |it| it.began..it.ended.unwrap_or(self.at) + 1);
+        let batches = world.consumers().iter().flat_map(|who| self.long_batches(who));
+        let last = world.observer.rebalances.last().map_or(0..0, |it| it.began..it.ended.unwrap_or(self.at) + 1);
         let awaited = batches.filter(|(_, time)| last.contains(&time.end) && time.end < self.at);
         let head = match awaited.max_by_key(|(_, time)| time.end) {
             _ if self.is_rebalancing() => "The group is in a rebalance.".into(),
@@ -259,7 +271,7 @@ mod tests {
                 ("poll", "6"),
                 ("batch", batch),
             ];
-            world(&settings, &[], 40.0).journal.batches.iter().any(|it| it.is_repeat)
+            world(&settings, &[], 40.0).observer.journal.batches.iter().any(|it| it.is_repeat)
         };
         assert!(has_repeats("5"));
         assert!(!has_repeats("3"));

@@ -1,12 +1,13 @@
 //! Consumers as gears, each with the record that it works on, and with its timers as rings.
 
 use super::{Extra, Form, Picture};
-use crate::coordination::MemberView;
 use crate::names::colour_of;
 use crate::settings::Action;
 use crate::subjects;
-use crate::types::{Consumer, Phase};
-use crate::world::MAX_CONSUMERS;
+use crate::system::MAX_CONSUMERS;
+use crate::system::consumer::Consumer;
+use crate::system::inspect::MemberView;
+use crate::types::Phase;
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use sim::{Micros, SECOND};
@@ -86,7 +87,7 @@ impl Picture<'_> {
         let ground = Style::filled(Ink::with_alpha(Token::Wash, 90)).outlined(Token::Line, THIN);
         sketch.rect(area, CARD_CORNER * sketch.em, ground);
         let area = area.inset(sketch.space.tiny);
-        if !self.shows(Extra::Coordinator) || self.world.consumers.len() >= MAX_CONSUMERS {
+        if !self.shows(Extra::Coordinator) || self.world.consumers().len() >= MAX_CONSUMERS {
             return area;
         }
         let (seats, foot) = area.split_bottom(PILL_HEIGHT * sketch.em + sketch.space.small);
@@ -100,13 +101,13 @@ impl Picture<'_> {
     /// The width in which seats have room for own names.
     pub(super) fn seats_width(&self, sketch: &Sketch, most: f32, height: f32) -> f32 {
         let height = height - PANEL_ENDS * sketch.em;
-        let is_tall = height >= TALL_SEAT * sketch.em * self.world.consumers.len() as f32;
+        let is_tall = height >= TALL_SEAT * sketch.em * self.world.consumers().len() as f32;
         let share = if is_tall { 1.0 } else { NAME_SHARE };
         self.own_names_width(sketch, most * share) / share + sketch.space.medium
     }
 
     pub(super) fn seats(&self, sketch: &Sketch, area: Area) -> Vec<Seat> {
-        let count = self.world.consumers.len();
+        let count = self.world.consumers().len();
         let height = area.h / count.max(1) as f32;
         let crowd = area.packed(count, 1.0, 0.0);
         let seat = |index| {
@@ -125,13 +126,13 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_consumers(&self, sketch: &mut Sketch, seats: &[Seat]) {
-        for (who, seat) in self.world.consumers.iter().zip(seats) {
+        for (who, seat) in self.world.consumers().iter().zip(seats) {
             self.draw_consumer(sketch, who, seat);
         }
     }
 
     pub(super) fn draw_consumer(&self, sketch: &mut Sketch, who: &Consumer, seat: &Seat) {
-        let name = self.world.consumer_name(who.id);
+        let name = self.world.naming().consumer_name(who.id);
         let disc = Area::of_disc(seat.centre, seat.radius);
         sketch.hit_area(seat.caption.map_or(disc.scaled(0.5), |it| it.union(disc)), subjects::consumer(who.id), &name);
         let mut status = Text::soft(self.status(who));
@@ -179,7 +180,7 @@ impl Picture<'_> {
 
     fn draw_gear(&self, sketch: &mut Sketch, who: &Consumer, centre: Point, radius: f32) {
         if !who.up() {
-            let look = if self.world.closed.contains(&who.id) { Look::Ghost(Token::Soft) } else { Look::Down };
+            let look = if self.world.has_closed(who.id) { Look::Ghost(Token::Soft) } else { Look::Down };
             return sketch.gear(centre, radius, 0.0, look);
         }
         if self.is_spare(who) {
@@ -189,7 +190,7 @@ impl Picture<'_> {
         let progress = who.busy.map_or(0.0, |(from, to)| between(self.at, from, to));
         let look = if who.is_out() {
             Look::Ghost(colour)
-        } else if self.world.consumers.iter().any(|it| self.is_spare(it)) {
+        } else if self.world.consumers().iter().any(|it| self.is_spare(it)) {
             Look::Solid(colour)
         } else {
             Look::Tinted(colour)
@@ -205,7 +206,7 @@ impl Picture<'_> {
         if who.phase == Phase::Hung {
             sketch.pause_badge(centre, hub);
         } else if let Some(job) = who.busy.and(who.unprocessed.front()).filter(|_| !self.shows(Extra::CloseUp)) {
-            let fate = self.world.fates.get(job.record as usize).copied().unwrap_or_default();
+            let fate = self.world.observer.fates.get(job.record as usize).copied().unwrap_or_default();
             let colour = if fate.poison { Token::Red } else { self.record_colour(fate.key) };
             let sign = Area::of_disc(centre, 0.9 * hub);
             let offset = Text::name(&job.offset.to_string()).small().optional();
@@ -226,16 +227,18 @@ impl Picture<'_> {
 
     fn status(&self, who: &Consumer) -> &'static str {
         match who.phase {
-            Phase::Down if who.life > 0 && self.world.start_time(who.id).is_some() => "restarts",
-            Phase::Down if self.world.closed.contains(&who.id) => "has left",
+            Phase::Down if who.life > 0 && self.world.system.start_time(who.id).is_some() => "restarts",
+            Phase::Down if self.world.has_closed(who.id) => "has left",
             Phase::Down => "is down",
             Phase::Hung => "is frozen",
             Phase::Revoking => "lets go",
             _ if who.is_out() => "is out",
             _ if who.slow_record().is_some() => "is busy",
-            _ if who.inner.closing => "closes",
+            _ if who.process.closing => "closes",
             _ if self.is_spare(who) => "is idle",
-            _ if who.claims.is_empty() && who.processed == 0 && who.inner.started > 0 => "is new",
+            _ if who.claims.is_empty() && !self.world.history_of(who).has_processed && who.process.started > 0 => {
+                "is new"
+            }
             _ if who.claims.is_empty() => "waits",
             _ if who.claims.iter().any(|claim| claim.paused) => "pauses",
             _ => "",
@@ -246,7 +249,7 @@ impl Picture<'_> {
     fn session_timer(&self, who: &Consumer, member: &MemberView) -> Option<Timer> {
         let is_silent = member.is_replaced
             || matches!(who.phase, Phase::Down | Phase::Hung)
-            || (self.world.is_silent_at_work(who) && who.slow_record().is_some());
+            || (who.is_silent_at_work(self.world.settings(), self.world.cluster()) && who.slow_record().is_some());
         if !is_silent && !self.shows(Extra::Session) {
             return None;
         }
@@ -261,7 +264,7 @@ impl Picture<'_> {
     fn poll_timer(&self, who: &Consumer) -> Option<Timer> {
         let length = self.world.settings().max_poll_interval.micros();
         let is_kept_from_polling =
-            who.busy.is_some() && self.world.processes_in_poll_loop() || who.phase == Phase::Revoking;
+            who.busy.is_some() && self.world.settings().processes_in_poll_loop() || who.phase == Phase::Revoking;
         let left = if is_kept_from_polling { (who.last_poll + length).saturating_sub(self.at) } else { length };
         let is_urgent = left < length / 2;
         let colour = if is_urgent { Token::Red } else { Token::Soft };

@@ -2,10 +2,14 @@
 
 use super::consumers::Seat;
 use super::{Extra, Picture, held_since};
-use crate::messages::{consumer_of, message};
+use crate::message_subjects::{consumer_of, message};
 use crate::names::colour_of;
+use crate::observer::messages;
+use crate::observer::messages::{MessageKind, SentMessage};
+use crate::queries::PartitionView;
 use crate::subjects::COORDINATOR;
-use crate::types::{self, Consumer, Holder, Message, MessageKind, Partition};
+use crate::system::consumer::Consumer;
+use crate::types::Holder;
 use draw::motion::between;
 use draw::scene::Token;
 use explainer::words::count;
@@ -21,7 +25,7 @@ const PORTS: [f32; 3] = [0.8, 0.43, 0.16];
 /// Real messages are too quick to see, so each takes this long in the picture.
 const TRAVEL: Micros = 700 * MS;
 
-type Test<'a> = &'a dyn Fn(&Partition) -> bool;
+type Test<'a> = &'a dyn Fn(PartitionView) -> bool;
 
 impl Picture<'_> {
     pub(super) fn draw_coordinator(&self, sketch: &mut Sketch, room: Area, seats: &[Seat]) {
@@ -34,7 +38,7 @@ impl Picture<'_> {
             Area::around(room.point(0.45, 0.5), size, size)
         };
         sketch.hit_area(server, COORDINATOR, "the group coordinator");
-        sketch.server(server, if self.world.coordinator.is_some() { Look::Plain } else { Look::Down });
+        sketch.server(server, if self.world.cluster().coordinator.is_some() { Look::Plain } else { Look::Down });
         let (name_place, version_place) = if is_on_top {
             (Place::starting_at(room.top_part(line).left_middle()), Place::right_of(server).within(room.w - server.w))
         } else {
@@ -59,7 +63,7 @@ impl Picture<'_> {
             let look = Look::Solid(self.heir.map_or(Token::Red, colour_of));
             sketch.message(block.bottom_middle().down(PILL_HEIGHT * sketch.em), &words, look);
         }
-        for (who, seat) in self.world.consumers.iter().zip(seats) {
+        for (who, seat) in self.world.consumers().iter().zip(seats) {
             let Some(to) = seat.left_socket() else { continue };
             let port = server.point(PORTS.get(usize::from(who.id)).copied().unwrap_or(0.0), 1.0);
             let port = Point { x: port.x.min(to.x), ..port };
@@ -77,13 +81,13 @@ impl Picture<'_> {
     }
 
     /// A consumer's messages that are on its wire, the latest first.
-    fn travelling_messages(&self, who: &Consumer) -> impl Iterator<Item = &Message> {
-        let recent = self.world.messages.iter().rev().take_while(|it| self.at < it.sent + TRAVEL);
+    fn travelling_messages(&self, who: &Consumer) -> impl Iterator<Item = &SentMessage> {
+        let recent = self.world.observer.messages.iter().rev().take_while(|it| self.at < it.sent + TRAVEL);
         recent.map(|it| &**it).filter(|it| consumer_of(it) == Some(who.id))
     }
 
     /// The answer that tells a consumer that it has been removed.
-    pub(super) fn rejection_of(&self, who: &Consumer) -> Option<&Message> {
+    pub(super) fn rejection_of(&self, who: &Consumer) -> Option<&SentMessage> {
         self.travelling_messages(who).find(|it| it.error == "UNKNOWN_MEMBER_ID")
     }
 
@@ -91,13 +95,13 @@ impl Picture<'_> {
         self.travelling_messages(who).any(|it| it.kind == MessageKind::CommitAnswer && it.error == "UNKNOWN_MEMBER_ID")
     }
 
-    fn travels(&self, part: &Partition) -> bool {
+    fn travels(&self, part: PartitionView) -> bool {
         held_since(part) > 0 && self.at < held_since(part) + TRAVEL
     }
 
     /// The name of the one partition that passes a test, or the number of them.
     fn partitions_that(&self, test: Test) -> Option<String> {
-        let mut found = self.rows.iter().filter(|(_, part)| test(part));
+        let mut found = self.rows.iter().filter(|(_, part)| test(*part));
         let (first, _) = found.next()?;
         Some(match found.count() {
             0 => self.part_label(*first),
@@ -109,11 +113,11 @@ impl Picture<'_> {
     fn draw_wire(&self, sketch: &mut Sketch, who: &Consumer, out: &Path, back: &Path) {
         let colour = colour_of(who.id);
         let style = Style::line(colour, MEDIUM);
-        let gives = |part: &Partition| self.giver(part).is_some_and(|it| it.id == who.id);
-        let gets = |part: &Partition| part.is_of(who.id) && self.travels(part);
+        let gives = |part: PartitionView| self.giver(part).is_some_and(|it| it.id == who.id);
+        let gets = |part: PartitionView| part.is_of(who.id) && self.travels(part);
         let ways: [(Test, &Path); 2] = [(&gets, out), (&gives, back)];
         for (moves, route) in ways {
-            let Some((_, part)) = self.rows.iter().find(|(_, part)| moves(part)) else { continue };
+            let Some(&(_, part)) = self.rows.iter().find(|(_, part)| moves(*part)) else { continue };
             sketch.arrow_along(route, style);
             if let Some(words) = self.partitions_that(moves).filter(|_| self.travels(part)) {
                 sketch.message(self.point_on(route, held_since(part)), &words, Look::Solid(colour));
@@ -126,7 +130,7 @@ impl Picture<'_> {
             sketch.path(out, Style::line(WIRE, THIN).dashed());
         }
         for sent in self.rejection_of(who).into_iter().chain(self.travelling_messages(who)) {
-            let at = self.point_on(if sent.to == types::Place::Coordinator { back } else { out }, sent.sent);
+            let at = self.point_on(if sent.to == messages::Place::Coordinator { back } else { out }, sent.sent);
             if let Some((words, look)) = self.wording(sent, colour) {
                 let subject = message(sent);
                 return sketch.message_then(at, words, look, move |sketch, pill| sketch.hit_area(pill, subject, words));
@@ -146,7 +150,7 @@ impl Picture<'_> {
     }
 
     /// The word on a message, if it matters to the story.
-    fn wording(&self, sent: &Message, colour: Token) -> Option<(&'static str, Look)> {
+    fn wording(&self, sent: &SentMessage, colour: Token) -> Option<(&'static str, Look)> {
         let words = match (sent.kind, sent.error) {
             (MessageKind::JoinGroup, _) => "join",
             (MessageKind::LeaveGroup, _) => "leave",

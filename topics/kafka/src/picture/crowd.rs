@@ -36,8 +36,9 @@ impl Picture<'_> {
             Place::left_in(heading),
         );
         let grid = area.packed(self.rows.len(), TILE_ASPECT, 0.0);
-        let has_names =
-            self.world.setup.is_pasted || self.world.topics.len() > 1 || self.rows.len() <= MOST_NUMBERED_TILES;
+        let has_names = self.world.setup.is_pasted
+            || self.world.cluster().topics.len() > 1
+            || self.rows.len() <= MOST_NUMBERED_TILES;
         for (index, &(id, part)) in self.rows.iter().enumerate() {
             let cell = grid.at(index / grid.rows, index % grid.rows);
             let tile = cell.inset(cell.shorter_side() / 10.0);

@@ -3,7 +3,8 @@
 use super::consumers::Seat;
 use super::{Extra, Picture, held_since, previous_owner, second_group};
 use crate::names::colour_of;
-use crate::types::{ConsumerId, PartId, Partition};
+use crate::queries::PartitionView;
+use crate::types::{ConsumerId, PartId};
 use draw::motion::{between, ease};
 use draw::scene::Token;
 use explainer::words::number;
@@ -38,7 +39,7 @@ pub const MOVE_IS_NEWS: Micros = 8 * SECOND;
 /// Where a partition's records stand. If more wait than fit, they are squeezed.
 pub struct Log<'a> {
     pub id: PartId,
-    pub part: &'a Partition,
+    pub part: PartitionView<'a>,
     /// The room for the cells and for the slot at their end.
     pub band: Area,
     /// The room under the cells for the second group.
@@ -108,7 +109,7 @@ impl<'a> Picture<'a> {
         let shows_whole = self.shows(Extra::WholeLogs) || self.has_second_group();
         let is_roomy = row_height >= ROOMY_ROW * sketch.em;
         let has_long_names =
-            self.world.topics.len() > 1 || sketch.size != Size::Phone && area.w > sketch.frame().w / 2.0;
+            self.world.cluster().topics.len() > 1 || sketch.size != Size::Phone && area.w > sketch.frame().w / 2.0;
         let name_width = if is_roomy { 0.0 } else { NAME_WIDTH[usize::from(has_long_names)] * sketch.em };
         let (names, area) = area.split_left(name_width.min(area.w / 2.0));
         let top = if is_roomy { LINE_HEIGHT * sketch.em } else { 0.2 * row_height };
@@ -188,7 +189,7 @@ impl<'a> Picture<'a> {
                 let frame = Path::in_area(log.waiting().split_left(under_head).1, &OPEN_FRAME);
                 sketch.path(&if under_head > 0.0 { frame } else { frame.close() }, Style::line(Token::Red, THICK));
             }
-            if self.world.is_read(log.part) {
+            if self.world.cluster().is_read(&log.part) {
                 self.draw_reader(sketch, log, seats, index == 0 && !is_tight);
                 self.draw_lag(sketch, log);
                 if self.shows(Extra::Bookmarks) {
@@ -204,8 +205,8 @@ impl<'a> Picture<'a> {
             if log.is_squeezed() {
                 return;
             }
-            self.world.topic_heading().unwrap_or("log".into())
-        } else if !self.world.is_read(log.part) {
+            self.world.naming().topic_heading().unwrap_or("log".into())
+        } else if !self.world.cluster().is_read(&log.part) {
             "dead letters".into()
         } else {
             self.part_label(log.id)
@@ -234,7 +235,7 @@ impl<'a> Picture<'a> {
     }
 
     /// Whose read head stands on a partition: its owner's, or that of the consumer who will get it.
-    fn head_owner(&self, part: &Partition) -> Option<ConsumerId> {
+    fn head_owner(&self, part: PartitionView) -> Option<ConsumerId> {
         part.holder().owner().or(self.giver(part).filter(|it| it.up()).and(self.heir))
     }
 

@@ -11,6 +11,7 @@ mod coordinator;
 mod crowd;
 mod logs;
 mod names;
+mod note_priority;
 mod notes;
 mod one_log;
 mod outcome;
@@ -27,10 +28,12 @@ pub mod what_if;
 #[cfg(test)]
 pub(super) mod tests;
 
-use crate::coordination::GroupView;
 use crate::names::FIRST_GROUP;
-use crate::subjects::{self, place_of};
-use crate::types::{Consumer, ConsumerId, Holder, PartId, Partition};
+use crate::queries::PartitionView;
+use crate::subjects::{self, SubjectKind, place_of};
+use crate::system::consumer::Consumer;
+use crate::system::inspect::GroupView;
+use crate::types::{ConsumerId, Holder, PartId};
 use crate::world::World;
 use draw::scene::{Scene, Token};
 use explainer::{Drawing, Part, View};
@@ -156,7 +159,7 @@ struct Picture<'a> {
     group: GroupView,
     own: OwnNames,
     /// The partitions from top to bottom.
-    rows: Vec<(PartId, &'a Partition)>,
+    rows: Vec<(PartId, PartitionView<'a>)>,
     /// The partition with the record that the reader points at.
     lit_log: Option<PartId>,
     /// The consumer for which the others give up partitions, if that is certain.
@@ -165,15 +168,15 @@ struct Picture<'a> {
 
 impl<'a> Picture<'a> {
     fn new(world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
-        let only = world.rows().take(CLOSE_UP_ROW + 1).last().filter(|_| view.parts.has(Extra::CloseUp));
-        let shown = world.rows().filter(|id| only.is_none_or(|only| only == *id));
+        let only = world.cluster().rows().take(CLOSE_UP_ROW + 1).last().filter(|_| view.parts.has(Extra::CloseUp));
+        let shown = world.cluster().rows().filter(|id| only.is_none_or(|only| only == *id));
         let rows = shown.filter_map(|id| Some((id, world.part(id)?))).collect();
-        let record = view.lit().filter(|it| it.kind == "record");
+        let record = view.lit().filter(|it| SubjectKind::Record.includes(*it));
         let lit_log = record.and_then(|it| Some(place_of(world, it.id.checked_sub(1)?)?.0));
-        let mut newcomers = world.consumers.iter().filter(|it| it.up() && !it.claims.iter().any(|claim| claim.ready));
-        let moves_few = world.is_sticky() && !world.settings().eager();
+        let mut newcomers = world.consumers().iter().filter(|it| it.up() && !it.claims.iter().any(|claim| claim.ready));
+        let moves_few = world.settings().is_sticky() && !world.settings().eager();
         let heir = newcomers.next().filter(|_| moves_few && newcomers.next().is_none()).map(|it| it.id);
-        Picture { world, at, view, group: world.group_view(), own: OwnNames::of(world), rows, lit_log, heir }
+        Picture { world, at, view, group: world.system.group_view(), own: OwnNames::of(world), rows, lit_log, heir }
     }
 
     fn shows(&self, extra: Extra) -> bool {
@@ -184,7 +187,7 @@ impl<'a> Picture<'a> {
         if self.is_one_log() {
             return self.draw_one_log(sketch);
         }
-        let rows = self.rows.len().max(self.world.consumers.len()).max(2);
+        let rows = self.rows.len().max(self.world.consumers().len()).max(2);
         let [mechanism, note, strip, legend] = sketch.stage().rows(
             sketch.space.medium,
             [
@@ -207,7 +210,8 @@ impl<'a> Picture<'a> {
     fn draw_mechanism(&self, sketch: &mut Sketch, area: Area, note: Area) {
         let is_phone = sketch.size == Size::Phone;
         let width = |widths: [Em; 2]| widths[usize::from(is_phone)] * sketch.em;
-        let brokers_width = (width(BROKER_WIDTH) * self.world.brokers.len() as f32).min(MAX_BROKERS_SHARE * area.w);
+        let brokers_width =
+            (width(BROKER_WIDTH) * self.world.cluster().brokers.len() as f32).min(MAX_BROKERS_SHARE * area.w);
         let names_width = self.seats_width(sketch, MAX_NAMES_SHARE * area.w, area.h);
         let [coordinator, consumers, _, partitions, brokers, producers] = area.columns(
             0.0,
@@ -247,7 +251,7 @@ impl<'a> Picture<'a> {
         let panel = self.draw_panel(sketch, panel);
         let seats = self.seats(sketch, panel);
 
-        let topic = self.world.topic_heading();
+        let topic = self.world.naming().topic_heading();
         let above_logs = if !brokers.is_empty() {
             brokers::HEAD_HEIGHT * sketch.em
         } else if topic.is_some() || is_phone && !producers.is_empty() {
@@ -282,7 +286,7 @@ impl<'a> Picture<'a> {
     }
 
     fn consumers_heading(&self, sketch: &Sketch, width: f32) -> Text {
-        let name = match self.world.consumers.len() {
+        let name = match self.world.consumers().len() {
             _ if self.has_second_group() => return self.group_label(sketch, FIRST_GROUP, width).shrinking(),
             1 => "Consumer",
             _ => "Consumers",
@@ -295,12 +299,12 @@ impl<'a> Picture<'a> {
     }
 
     /// Makes an area a partition that can be pointed at. It also glows while something that belongs to it is lit.
-    fn partition_thing(&self, sketch: &mut Sketch, area: Area, id: PartId, part: &Partition) {
-        let is_related = self.view.lit().is_some_and(|lit| match lit.kind {
-            "consumer" => part.holder().owner().map(subjects::consumer) == Some(lit),
-            "broker" => part.leader.map(subjects::broker) == Some(lit),
-            "topic" => subjects::topic(part.tp.topic) == lit,
-            "key" => self.first_topic_part_of(lit.id) == Some(id),
+    fn partition_thing(&self, sketch: &mut Sketch, area: Area, id: PartId, part: PartitionView) {
+        let is_related = self.view.lit().is_some_and(|lit| match SubjectKind::of(lit) {
+            Some(SubjectKind::Consumer) => part.holder().owner().map(subjects::consumer) == Some(lit),
+            Some(SubjectKind::Broker) => part.leader.map(subjects::broker) == Some(lit),
+            Some(SubjectKind::Topic) => subjects::topic(part.tp.topic) == lit,
+            Some(SubjectKind::Key) => self.first_topic_part_of(lit.id) == Some(id),
             _ => self.lit_log == Some(id),
         });
         if is_related {
@@ -310,34 +314,34 @@ impl<'a> Picture<'a> {
                 Style::filled(tint(Token::Orange)),
             );
         }
-        sketch.hit_area(area, subjects::partition(id), &self.world.part_name(id));
+        sketch.hit_area(area, subjects::partition(id), &self.world.naming().part_name(id));
     }
 
     fn first_topic_part_of(&self, key: u32) -> Option<PartId> {
-        let parts = &self.world.topics.first()?.parts;
+        let parts = &self.world.cluster().topics.first()?.parts;
         parts.get(self.world.settings().partition_for(key, parts.len().max(1) as u32) as usize).copied()
     }
 
     /// Whether the group should read a partition, but nobody does.
-    fn is_unread(&self, part: &Partition) -> bool {
-        self.world.is_read(part) && part.holder().reader().is_none()
+    fn is_unread(&self, part: PartitionView) -> bool {
+        self.world.cluster().is_read(part.partition) && part.holder().reader().is_none()
     }
 
     fn is_rebalancing(&self) -> bool {
-        self.world.rebalances.last().is_some_and(|it| it.ended.is_none())
+        self.world.observer.is_rebalancing()
     }
 
     /// The consumer that has given up a partition which nobody owns now.
-    fn giver(&self, part: &Partition) -> Option<&'a Consumer> {
+    fn giver(&self, part: PartitionView) -> Option<&'a Consumer> {
         self.world.consumer(previous_owner(part)?).filter(|_| part.holder() == Holder::Nobody)
     }
 }
 
-fn previous_owner(part: &Partition) -> Option<ConsumerId> {
-    part.holds.iter().rev().skip(1).find_map(|hold| hold.holder.owner())
+fn previous_owner(part: PartitionView) -> Option<ConsumerId> {
+    part.history.holds.iter().rev().skip(1).find_map(|hold| hold.holder.owner())
 }
 
 /// When a partition got its present holder.
-fn held_since(part: &Partition) -> Micros {
-    part.holds.last().map_or(0, |hold| hold.from)
+fn held_since(part: PartitionView) -> Micros {
+    part.history.holds.last().map_or(0, |hold| hold.from)
 }

@@ -2,7 +2,8 @@
 
 use super::Picture;
 use crate::names::{FIRST_GROUP, GROUPS, SECOND_GROUP, TOPICS};
-use crate::types::{ConsumerId, PartId, Partition};
+use crate::queries::PartitionView;
+use crate::types::{ConsumerId, PartId};
 use crate::world::World;
 use explainer::ShortNames;
 use explainer::words::{number, shortened};
@@ -20,12 +21,13 @@ pub struct OwnNames {
 impl OwnNames {
     pub fn of(world: &World) -> OwnNames {
         let mut own = OwnNames { consumers: None, topics: None };
-        if world.has_own_consumers() {
-            own.consumers = Some(ShortNames::of(world.consumers.iter().map(|it| world.consumer_name(it.id)).collect()));
+        if world.naming().has_own_consumers() {
+            own.consumers =
+                Some(ShortNames::of(world.consumers().iter().map(|it| world.naming().consumer_name(it.id)).collect()));
         }
         if world.setup.is_pasted || world.setup.names.has(TOPICS) {
-            let topics = 0..world.topics.len() as u16;
-            own.topics = Some(ShortNames::of(topics.map(|topic| world.topic_label(topic)).collect()));
+            let topics = 0..world.cluster().topics.len() as u16;
+            own.topics = Some(ShortNames::of(topics.map(|topic| world.naming().topic_label(topic)).collect()));
         }
         own
     }
@@ -40,7 +42,7 @@ impl Picture<'_> {
     pub(super) fn consumer_name(&self, who: ConsumerId) -> String {
         match &self.own.consumers {
             Some(names) => self.in_sentence(names, who.into()),
-            None => self.world.consumer_name(who),
+            None => self.world.naming().consumer_name(who),
         }
     }
 
@@ -48,7 +50,7 @@ impl Picture<'_> {
     pub(super) fn consumer_label(&self, sketch: &Sketch, who: ConsumerId, width: f32) -> Text {
         match &self.own.consumers {
             Some(names) => sketch.name_within(names, who.into(), width),
-            None => Text::name(&self.world.consumer_name(who)),
+            None => Text::name(&self.world.naming().consumer_name(who)),
         }
     }
 
@@ -68,34 +70,34 @@ impl Picture<'_> {
     pub(super) fn topic_label(&self, sketch: &Sketch, topic: u16, width: f32) -> Text {
         match &self.own.topics {
             Some(names) => sketch.name_within(names, topic.into(), width),
-            None => Text::name(&self.world.topic_label(topic)),
+            None => Text::name(&self.world.naming().topic_label(topic)),
         }
     }
 
     pub(super) fn group_label(&self, sketch: &Sketch, index: usize, width: f32) -> Text {
         if !self.world.setup.names.has(GROUPS) {
-            return Text::name(&self.world.group_title(index));
+            return Text::name(&self.world.naming().group_title(index));
         }
-        let names = ShortNames::of([FIRST_GROUP, SECOND_GROUP].map(|it| self.world.group_title(it)).into());
+        let names = ShortNames::of([FIRST_GROUP, SECOND_GROUP].map(|it| self.world.naming().group_title(it)).into());
         sketch.name_within(&names, index, width)
     }
 
     /// A partition's name within a sentence or a tag.
     pub(super) fn part_label(&self, id: PartId) -> String {
-        match self.own.topics.as_ref().zip(self.world.part(id)).filter(|_| self.world.topics.len() > 1) {
+        match self.own.topics.as_ref().zip(self.world.part(id)).filter(|_| self.world.cluster().topics.len() > 1) {
             Some((names, part)) => format!("{}-{}", self.in_sentence(names, part.tp.topic.into()), part.number),
-            None => self.world.part_name(id),
+            None => self.world.naming().part_name(id),
         }
     }
 
     /// Adds shorter wordings to a partition's name. Among several topics, something of its topic's name stays longest.
-    pub(super) fn or_shorter(&self, name: Text, part: &Partition) -> Text {
+    pub(super) fn or_shorter(&self, name: Text, part: PartitionView) -> Text {
         const TOPIC_LETTERS: usize = 8;
         let with_topic = |name: Text, topic: &str| name.or(&format!("{topic}-{}", part.number));
         let name = match &self.own.topics {
-            _ if self.world.topics.len() == 1 => name,
+            _ if self.world.cluster().topics.len() == 1 => name,
             Some(names) => names.forms(part.tp.topic.into()).fold(name, with_topic),
-            None => with_topic(name, &shortened(&self.world.topic_label(part.tp.topic), TOPIC_LETTERS)),
+            None => with_topic(name, &shortened(&self.world.naming().topic_label(part.tp.topic), TOPIC_LETTERS)),
         };
         name.or(&number(part.number))
     }

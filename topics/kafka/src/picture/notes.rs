@@ -1,21 +1,18 @@
-//! The note: the most important thing that is true at this moment.
+//! The note: the most important thing that is true at this moment. `note_priority.rs` decides which that is.
 
 use super::consumers::Seat;
 use super::logs::{Log, MOVE_IS_NEWS};
 use super::{Extra, Picture, held_since};
 use crate::names::SECOND_GROUP;
-use crate::reports::{length, secs};
 use crate::settings::{MAX_RECORDS, OffsetReset};
 use crate::traffic::Overload;
 use crate::types::{ConsumerId, Holder, PartId, Phase};
-use explainer::Verdict;
+use crate::wording::{length, secs};
 use explainer::words::{capitalised, count, number};
-use sim::{Micros, SECOND};
 use sketch::{Area, Place, Point, Sketch, Text};
 
 /// From this number of waiting records on, a partition's reader is behind.
 const BACKLOG: u64 = 8;
-const VIOLATION_IS_NEWS: Micros = 3 * SECOND;
 const WHY_LATEST_SKIPS: &str = "With no commit, “latest” begins at the end.";
 
 pub(super) struct Note {
@@ -72,66 +69,32 @@ pub(super) fn overload_text(head: &str, overload: Overload) -> Text {
 
 impl Picture<'_> {
     pub(super) fn draw_note(&self, sketch: &mut Sketch, band: Area, logs: &[Log], seats: &[Seat]) {
-        let notes = [
-            Self::on_new_action,
-            Self::on_new_violation,
-            Self::on_brokers,
-            Self::on_slow_batches,
-            Self::on_waiting_action,
-            Self::on_deploy_step,
-            Self::on_unread,
-            Self::on_newcomer,
-            Self::on_members,
-            Self::on_action,
-            Self::on_rebalance,
-            Self::on_damage,
-            Self::on_records,
-            Self::on_back_pressure,
-            Self::on_second_group,
-            Self::on_poll_timeouts,
-            Self::on_stopped_producers,
-            Self::on_deploy,
-            Self::on_hot_key,
-            Self::on_idle,
-            Self::on_outcome,
-            Self::on_shares,
-            Self::on_reading,
-        ];
-        let Some(Note { text, about }) = notes.iter().find_map(|note| note(self)) else { return };
+        let Some(Note { text, about }) = self.most_urgent_note() else { return };
         match about.and_then(|about| about.target(logs.last()?, seats)) {
             Some(target) => sketch.note(band, text, target),
             None => sketch.label(text, Place::inside(band)),
         }
     }
 
-    /// The first lost, skipped or repeated record comes before whatever else goes on.
-    fn on_new_violation(&self) -> Option<Note> {
-        let is_news = |check| matches!(self.world.watch.broken.verdict(check), Verdict::Broken(at, _) if self.at < at + VIOLATION_IS_NEWS);
-        if is_news("acked") || is_news("stored-once") {
-            return self.on_damage();
-        }
-        if is_news("processed") || is_news("processed-once") { self.on_records() } else { None }
-    }
-
-    fn on_unread(&self) -> Option<Note> {
-        let unread = self.rows.iter().filter(|(_, part)| self.is_unread(part));
+    pub(super) fn on_unread(&self) -> Option<Note> {
+        let unread = self.rows.iter().filter(|(_, part)| self.is_unread(*part));
         let &(id, part) = unread.max_by_key(|(_, part)| part.end() > 0)?;
         let name = |who| self.consumer_name(who);
         let slow = self
             .world
-            .consumers
+            .consumers()
             .iter()
             .find(|it| it.slow_record().is_some() && !it.is_out() && self.world.settings().eager());
         let head = match (part.holder(), self.giver(part), self.heir, slow) {
             (Holder::Silent(who), ..) if self.group.members.iter().any(|it| it.who == Some(who)) => {
-                if self.world.settings().static_membership && self.world.closed.contains(&who) {
+                if self.world.settings().static_membership && self.world.has_closed(who) {
                     format!("{} is gone, but the place is kept.", name(who))
                 } else {
                     format!("{} is silent, but still a member.", name(who))
                 }
             }
             (Holder::Silent(who), ..) => format!("{}’s session has ended.", name(who)),
-            _ if self.rows.iter().all(|(_, part)| self.giver(part).is_some()) => "Every partition has stopped.".into(),
+            _ if self.rows.iter().all(|(_, part)| self.giver(*part).is_some()) => "Every partition has stopped.".into(),
             (_, None, ..) => format!("Nobody has been given {}.", self.part_label(id)),
             (.., Some(slow)) => format!("The whole group waits for {}.", name(slow.id)),
             (_, Some(giver), Some(heir), _) if heir != giver.id => {
@@ -140,10 +103,10 @@ impl Picture<'_> {
             (_, Some(giver), ..) => format!("{} no longer has {}.", name(giver.id), self.part_label(id)),
         };
         let detail = match self.world.producers_stopped() {
-            _ if part.holds.len() == 1 && held_since(part) > 0 && !self.world.in_progress() => {
+            _ if part.history.holds.len() == 1 && held_since(part) > 0 && !self.world.system.in_progress() => {
                 "The group waits for a metadata refresh."
             }
-            _ if self.rows.iter().all(|(id, part)| !self.is_unread(part) || self.world.waiting_in(*id) == 0) => {
+            _ if self.rows.iter().all(|(id, part)| !self.is_unread(*part) || self.world.waiting_in(*id) == 0) => {
                 "No record waits there."
             }
             Some(_) => "Producers have stopped, so the pile does not grow.",
@@ -152,19 +115,20 @@ impl Picture<'_> {
         note(&head, detail, Some(About::Waiting(id)))
     }
 
-    fn on_newcomer(&self) -> Option<Note> {
+    pub(super) fn on_newcomer(&self) -> Option<Note> {
         let world = self.world;
-        let newest = world.consumers.last().filter(|it| self.shows(Extra::NewcomerNote) && it.up())?;
-        let slow = world.consumers.iter().find(|it| it.slow_record().is_some() && !world.rebalances.is_empty())?;
+        let newest = world.consumers().last().filter(|it| self.shows(Extra::NewcomerNote) && it.up())?;
+        let slow =
+            world.consumers().iter().find(|it| it.slow_record().is_some() && !world.observer.rebalances.is_empty())?;
         let state = if newest.claims.is_empty() { "has no partition yet" } else { "is already reading" };
         let detail = format!("{} is still busy.", self.consumer_name(slow.id));
         note(&format!("{} {state}.", self.consumer_name(newest.id)), &detail, Some(About::Consumer(newest.id)))
     }
 
-    fn on_members(&self) -> Option<Note> {
+    pub(super) fn on_members(&self) -> Option<Note> {
         let world = self.world;
         let longest_usual = 2 * world.settings().processing_time.micros();
-        for who in &world.consumers {
+        for who in world.consumers() {
             let job = who.unprocessed.front();
             let (state, detail) = match who.phase {
                 Phase::Hung => ("is frozen", "The others go on reading."),
@@ -179,13 +143,13 @@ impl Picture<'_> {
                     ("has missed the poll deadline", "The work goes on, outside the group.")
                 }
                 _ if who.is_out() => ("is no longer a member", "But the work in hand goes on."),
-                _ if job.is_some_and(|job| world.blocked.contains(&(who.id, *job))) => {
+                _ if job.is_some() && job == world.history_of(who).blocked_by.as_ref() => {
                     ("is stuck on a poison record", "Everything behind it waits.")
                 }
                 _ if who.slow_record().is_some_and(|it| it.until - it.from > longest_usual) => {
-                    let detail = if world.is_stuck_in_join(who) {
+                    let detail = if who.is_stuck_in_join(world.settings()) {
                         "In mid-join, no heartbeats are sent."
-                    } else if world.is_silent_at_work(who) {
+                    } else if who.is_silent_at_work(world.settings(), world.cluster()) {
                         "KafkaJS sends no heartbeats meanwhile."
                     } else {
                         "Heartbeats go on meanwhile."
@@ -199,22 +163,22 @@ impl Picture<'_> {
         None
     }
 
-    fn on_rebalance(&self) -> Option<Note> {
+    pub(super) fn on_rebalance(&self) -> Option<Note> {
         let world = self.world;
-        let rebalance = world.rebalances.last().filter(|_| self.is_rebalancing())?;
-        note(&(world.with_names(&rebalance.cause) + "."), "The partitions have to be shared anew.", None)
+        let rebalance = world.observer.rebalances.last().filter(|_| self.is_rebalancing())?;
+        note(&(world.naming().with_names(&rebalance.cause) + "."), "The partitions have to be shared anew.", None)
     }
 
-    fn on_back_pressure(&self) -> Option<Note> {
-        let paused = self.world.consumers.iter().rfind(|who| who.claims.iter().any(|claim| claim.paused));
+    pub(super) fn on_back_pressure(&self) -> Option<Note> {
+        let paused = self.world.consumers().iter().rfind(|who| who.claims.iter().any(|claim| claim.paused));
         let name = self.consumer_name(paused.filter(|_| self.shows(Extra::Fetched))?.id);
         note(&format!("{name} has paused, but still polls."), "New records wait in the log.", None)
     }
 
-    fn on_records(&self) -> Option<Note> {
-        let (stats, settings) = (&self.world.stats, self.world.settings());
+    pub(super) fn on_records(&self) -> Option<Note> {
+        let (stats, settings) = (&self.world.observer.stats, self.world.settings());
         if stats.skipped > 0 && !self.shows(Extra::WholeLogs) {
-            let commits_early = settings.commits_early() || !self.world.processes_in_poll_loop();
+            let commits_early = settings.commits_early() || !self.world.settings().processes_in_poll_loop();
             let detail = if settings.reset == OffsetReset::Latest && !commits_early { WHY_LATEST_SKIPS } else { "" };
             return note(&format!("The group has skipped {}.", count(stats.skipped, "record")), detail, None);
         }
@@ -224,9 +188,9 @@ impl Picture<'_> {
         note(&format!("In red: {}, {fate}.", count(records, "record")), "", None)
     }
 
-    fn on_second_group(&self) -> Option<Note> {
+    pub(super) fn on_second_group(&self) -> Option<Note> {
         self.world.settings().second_group_start()?;
-        let name = self.world.group_title(SECOND_GROUP);
+        let name = self.world.naming().group_title(SECOND_GROUP);
         let Some(billing) = self.world.second_progress() else {
             return note(&format!("{name} has not started yet."), "It will be a new group, without offsets.", None);
         };
@@ -258,11 +222,11 @@ impl Picture<'_> {
         None
     }
 
-    fn on_deploy(&self) -> Option<Note> {
+    pub(super) fn on_deploy(&self) -> Option<Note> {
         let (world, deploy) = (self.world, &self.world.rollout);
-        let ended = deploy.ended.filter(|ended| world.rebalances.last().is_none_or(|it| it.began < *ended))?;
+        let ended = deploy.ended.filter(|ended| world.observer.rebalances.last().is_none_or(|it| it.began < *ended))?;
         let longest = length(world.pauses(deploy.began, ended).longest);
-        let rebalances = count(world.rebalances_since(deploy.began), "rebalance");
+        let rebalances = count(world.observer.rebalances_since(deploy.began), "rebalance");
         let head = format!("The deploy’s longest pause was {longest}.");
         // The strip of readers and the end of a run are about the pauses.
         let is_about_pauses = self.shows(Extra::Readers) || world.producers_stopped().is_some();
@@ -281,11 +245,11 @@ impl Picture<'_> {
         Some(Note::plain(note_text(head, &long).or(&short)))
     }
 
-    /// A hot key's backlog matters more than the consumers that are idle beside it.
-    fn on_hot_key(&self) -> Option<Note> {
+    pub(super) fn on_hot_key(&self) -> Option<Note> {
         let world = self.world;
-        world.idle_consumers().next()?;
-        let id = self.first_topic_part_of(1).filter(|id| world.cluster.hot > 0 && world.waiting_in(*id) >= BACKLOG)?;
+        let id = self
+            .first_topic_part_of(1)
+            .filter(|id| world.system.producers.hot > 0 && world.waiting_in(*id) >= BACKLOG)?;
         let part = world.part(id)?;
         let head =
             format!("{} is behind, with a lag of {}.", self.consumer_name(part.holder().reader()?), number(part.lag()));
@@ -303,10 +267,10 @@ impl Picture<'_> {
         Some(Note { text: note_text(&head, &long).or(&short), about: Some(About::Consumer(first.id)) })
     }
 
-    fn on_shares(&self) -> Option<Note> {
+    pub(super) fn on_shares(&self) -> Option<Note> {
         let world = self.world;
         let is_news = |ended| self.at < ended + MOVE_IS_NEWS || self.shows(Extra::Readers);
-        let last = world.rebalances.last().filter(|it| it.moved > 0 && it.ended.is_some_and(is_news))?;
+        let last = world.observer.rebalances.last().filter(|it| it.moved > 0 && it.ended.is_some_and(is_news))?;
         if self.shows(Extra::Readers) {
             let head = format!("The longest pause so far is {}.", length(world.pauses(0, self.at).longest));
             return note(&head, &format!("The last rebalance moved {}.", count(last.moved, "partition")), None);
@@ -316,15 +280,15 @@ impl Picture<'_> {
             .or_else(|| note(head, &format!("It has moved {}.", count(last.moved, "partition")), None))
     }
 
-    fn on_reading(&self) -> Option<Note> {
+    pub(super) fn on_reading(&self) -> Option<Note> {
         let world = self.world;
         if self.shows(Extra::Brokers) {
             return note("Every partition has a leader.", "A crown marks it, and a tick a replica in sync.", None);
         }
-        let first_key = if world.is_plain() && world.settings().keys > 0 && !world.setup.is_pasted {
+        let first_key = if world.naming().is_plain() && world.settings().keys > 0 && !world.setup.is_pasted {
             Some("record with key k1")
         } else {
-            world.product_of(1).map(|product| product.name())
+            world.naming().product_of(1).map(|product| product.name())
         };
         if let Some(record) = first_key.filter(|_| self.shows(Extra::Keys)) {
             let home = self.first_topic_part_of(1)?;
@@ -346,10 +310,10 @@ impl Picture<'_> {
             return note("Each batch goes to any partition.", "", None);
         }
         if world.settings().topics > 1 || self.shows(Extra::ShareNote) {
-            let busiest = world.consumers.iter().rev().max_by_key(|it| it.claims.len())?;
+            let busiest = world.consumers().iter().rev().max_by_key(|it| it.claims.len())?;
             let share = count(busiest.claims.len(), "partition");
             let is_uneven = world.shares().iter().any(|share| share + 1 < busiest.claims.len());
-            let detail = if world.consumers.len() == 1 {
+            let detail = if world.consumers().len() == 1 {
                 "That is all of them."
             } else if is_uneven && world.favours_first_consumers() && !world.setup.is_pasted {
                 "Range assigns each topic separately."
@@ -363,7 +327,7 @@ impl Picture<'_> {
             );
         }
         let keyless = self.keyless().len();
-        let id = world.read_rows().max_by_key(|id| world.waiting_in(*id))?;
+        let id = world.cluster().read_rows().max_by_key(|id| world.waiting_in(*id))?;
         let reader = self.consumer_name(world.part(id)?.holder().reader()?);
         let log = if self.rows.len() == 1 { "the log".into() } else { self.part_label(id) };
         match world.waiting_in(id) {

@@ -14,8 +14,8 @@ impl Picture<'_> {
     pub(super) fn is_one_log(&self) -> bool {
         let needs_columns = [Extra::Coordinator, Extra::Brokers, Extra::Readers].into_iter().any(|it| self.shows(it));
         self.rows.len() == 1
-            && (self.world.producers.len() == 1 || self.shows(Extra::CloseUp))
-            && self.world.consumers.len() <= MOST_CONSUMERS
+            && (self.world.system.producers.all.len() == 1 || self.shows(Extra::CloseUp))
+            && self.world.consumers().len() <= MOST_CONSUMERS
             && !needs_columns
             && !self.has_second_group()
     }
@@ -30,7 +30,7 @@ impl Picture<'_> {
         ];
         let [above, row, below, note] =
             sketch.stage().padded(sketch.space.medium, 0.0).rows(sketch.space.medium, tracks);
-        let count = self.world.consumers.len();
+        let count = self.world.consumers().len();
         let (title, below) = below.split_left(below.w / 4.0);
         let below = below.left_part(title.w * count as f32).bottom_part(0.85 * below.h);
         let seats =

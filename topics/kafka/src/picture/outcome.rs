@@ -2,7 +2,7 @@
 
 use super::notes::{Note, note_text};
 use super::{Extra, Picture};
-use crate::reports::length;
+use crate::wording::length;
 use explainer::words::{count, duration, number};
 
 impl Picture<'_> {
@@ -10,7 +10,7 @@ impl Picture<'_> {
     pub(super) fn on_slow_batches(&self) -> Option<Note> {
         let world = self.world;
         let settings = world.settings();
-        let head = match world.poll_timeouts {
+        let head = match world.observer.poll_timeouts {
             _ if !settings.is_full_batch_too_slow() => return None,
             0 if world.producers_stopped().and(world.overload()).is_none() => return None,
             0 => "A backlog will cause poll timeouts.".into(),
@@ -24,7 +24,7 @@ impl Picture<'_> {
 
     pub(super) fn on_poll_timeouts(&self) -> Option<Note> {
         self.world.producers_stopped()?;
-        match self.world.poll_timeouts {
+        match self.world.observer.poll_timeouts {
             0 => None,
             1 => Some(self.with_costs("A consumer missed its poll deadline.")),
             timeouts => Some(self.with_costs(&format!("Consumers missed {} poll deadlines.", number(timeouts)))),
@@ -34,14 +34,14 @@ impl Picture<'_> {
     /// Sums up a run in which something has stopped a partition.
     pub(super) fn on_outcome(&self) -> Option<Note> {
         let world = self.world;
-        if world.producers_stopped().is_none() && self.at < world.cluster.until {
+        if world.producers_stopped().is_none() && self.at < world.system.producers.until {
             return None;
         }
         let longest = world.pauses(0, self.at).longest;
-        let head = if world.stats.lost > 0 {
-            format!("The brokers have lost {}.", count(world.stats.lost, "record"))
+        let head = if world.observer.stats.lost > 0 {
+            format!("The brokers have lost {}.", count(world.observer.stats.lost, "record"))
         } else if longest > 0 && !self.shows(Extra::Keys) {
-            let peak = world.stats.lag.iter().map(|(_, lag)| *lag).max()?;
+            let peak = world.observer.stats.lag.iter().map(|(_, lag)| *lag).max()?;
             format!("Longest pause {}, peak lag {}.", length(longest), number(peak))
         } else {
             return None;
@@ -50,8 +50,8 @@ impl Picture<'_> {
     }
 
     fn with_costs(&self, head: &str) -> Note {
-        let rebalances = count(self.world.rebalances_since(0), "rebalance");
-        let repeats = count(self.world.stats.again, "record");
+        let rebalances = count(self.world.observer.rebalances_since(0), "rebalance");
+        let repeats = count(self.world.observer.stats.again, "record");
         Note::plain(note_text(head, &format!("{rebalances}, {repeats} processed twice.")))
     }
 }

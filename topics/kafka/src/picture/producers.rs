@@ -2,9 +2,9 @@
 
 use super::Picture;
 use super::logs::Log;
-use crate::actions::FASTER;
+use crate::observer::messages::MessageKind;
+use crate::queries::buttons::FASTER;
 use crate::subjects;
-use crate::types::MessageKind;
 use draw::motion::between;
 use draw::scene::Token;
 use sim::{MS, Micros};
@@ -21,7 +21,7 @@ const MOST_ON_ONE_WAY: usize = 3;
 
 impl Picture<'_> {
     pub(super) fn draw_producers(&self, sketch: &mut Sketch, area: Area, logs: &[Log]) {
-        let name = Text::name(if self.world.producers.len() == 1 { "Producer" } else { "Producers" });
+        let name = Text::name(if self.world.system.producers.all.len() == 1 { "Producer" } else { "Producers" });
         let (em, is_phone) = (sketch.em, sketch.size == Size::Phone);
         let width = |widths: [Em; 2]| widths[usize::from(is_phone)] * em;
         let line = LINE_HEIGHT * em;
@@ -36,7 +36,7 @@ impl Picture<'_> {
         if logs.is_empty() {
             sketch.arrow(source, Point::new(area.x + sketch.space.small, source.y), Style::line(WIRE, THIN));
         }
-        for log in logs.iter().filter(|log| self.world.is_source(log.part)) {
+        for log in logs.iter().filter(|log| self.world.cluster().is_source(&log.part)) {
             let gate = Point::new(area.x + width(GATE), log.band.middle().y);
             let end = if self.has_brokers(sketch.size) { area.x } else { log.slot().right() };
             let tip = Point::new(end + sketch.space.tiny, gate.y);
@@ -53,7 +53,7 @@ impl Picture<'_> {
     fn draw_people(&self, sketch: &mut Sketch, column: Area) -> Point {
         const DIAMOND: [(f32, f32); 4] = [(0.5, 0.0), (1.0, 0.5), (0.5, 1.0), (0.0, 0.5)];
         let switch = column.fitted(1.0);
-        let count = self.world.producers.len();
+        let count = self.world.system.producers.all.len();
 
         sketch.path(&Path::in_area(switch, &DIAMOND).close(), Look::Plain.style());
         sketch.label(
@@ -85,7 +85,7 @@ impl Picture<'_> {
 
     pub(super) fn draw_way(&self, sketch: &mut Sketch, log: &Log, route: &Path) {
         let style = match log.part.log.last().filter(|it| self.at < it.at + AFTERGLOW) {
-            _ if self.world.leader(log.id).is_none() || self.world.refuses_writes(log.id) => {
+            _ if self.world.cluster().leader(log.id).is_none() || self.world.refuses_writes(log.id) => {
                 Style::line(Token::Red, THIN).dashed()
             }
             Some(record) => Style::line(self.record_colour(record.key), MEDIUM),
@@ -95,10 +95,10 @@ impl Picture<'_> {
         let flying =
             self.world.in_flight(self.at).filter(|it| it.kind == MessageKind::Produce && it.part == Some(log.id));
         for sent in flying.take(MOST_ON_ONE_WAY) {
-            let Some(fate) = sent.record.and_then(|id| self.world.fates.get(id as usize)) else { continue };
+            let Some(fate) = sent.record.and_then(|id| self.world.observer.fates.get(id as usize)) else { continue };
             let middle = route.point_at(0.1 + 0.9 * between(self.at, sent.sent, sent.arrives));
             let card = sketch.inside(Area::around(middle, 0.65 * log.band.h, 0.8 * log.band.h));
-            if self.world.is_plain() {
+            if self.world.naming().is_plain() {
                 sketch.rect(card, CELL_CORNER * sketch.em, Style::filled(Token::Card));
                 sketch.record(card.middle(), card.h, self.record_colour(fate.key));
                 continue;

@@ -3,13 +3,14 @@
 use super::Picture;
 use super::cards::{HIGHEST_HAND, card_in, draw_ground, members_track};
 use super::notes::note_text;
-use crate::coordination::Group;
 use crate::group::Modern;
 use crate::group::types::Config;
 use crate::model::Tp;
 use crate::names::colour_of;
 use crate::subjects::COORDINATOR;
-use crate::types::{Consumer, ConsumerId, PartId};
+use crate::system::consumer::Consumer;
+use crate::system::coordinator::Group;
+use crate::types::{ConsumerId, PartId};
 use draw::motion::between;
 use draw::scene::Token;
 use explainer::words::number;
@@ -36,9 +37,9 @@ fn target_owner(members: &[Member], id: PartId) -> Option<ConsumerId> {
 
 impl Picture<'_> {
     pub(super) fn draw_reconciliation(&self, sketch: &mut Sketch) {
-        let members: Vec<Member> = match &self.world.group {
+        let members: Vec<Member> = match &self.world.system.coordinator.group {
             Group::Modern(group) if self.fits_on_table() => {
-                self.world.consumers.iter().map(|who| self.member_in(group, who)).collect()
+                self.world.consumers().iter().map(|who| self.member_in(group, who)).collect()
             }
             _ => return self.draw(sketch),
         };
@@ -97,10 +98,12 @@ impl Picture<'_> {
     }
 
     fn member_in<'a>(&self, group: &Modern, who: &'a Consumer) -> Member<'a> {
-        let Some(known) = group.members().find(|it| self.world.members.get(it.member) == Some(&who.id)) else {
+        let Some(known) = group.members().find(|it| self.world.system.owners.members.get(it.member) == Some(&who.id))
+        else {
             return Member { who, target: Vec::new(), assigned: Vec::new(), last_heartbeat: None };
         };
-        let ids = |parts: &[Tp]| -> Vec<PartId> { parts.iter().filter_map(|tp| self.world.part_of(*tp)).collect() };
+        let ids =
+            |parts: &[Tp]| -> Vec<PartId> { parts.iter().filter_map(|tp| self.world.cluster().part_of(*tp)).collect() };
         let session = self.world.settings().session_timeout.micros();
         let last_heartbeat = known.session_ends.map(|ends| ends.saturating_sub(session));
         Member { who, target: ids(known.target), assigned: ids(known.assigned), last_heartbeat }

@@ -24,7 +24,8 @@ pub const PROCESSED_ALPHA: u8 = 85;
 impl Picture<'_> {
     /// Whether records are plain, and the picture is not about their keys.
     pub(super) fn shows_offsets(&self) -> bool {
-        self.world.is_plain() && ![Extra::Keys, Extra::KeyOrder, Extra::Wrapped].into_iter().any(|it| self.shows(it))
+        self.world.naming().is_plain()
+            && ![Extra::Keys, Extra::KeyOrder, Extra::Wrapped].into_iter().any(|it| self.shows(it))
     }
 
     pub(super) fn record_colour(&self, key: KeyId) -> Token {
@@ -44,7 +45,7 @@ impl Picture<'_> {
         let stride = ((NARROWEST_STRIPE_PX / log.pitch).ceil() as u64).max(1);
         let mut walls = Path::default();
         let mut offset = log.first;
-        while let Some(record) = self.world.record(log.id, offset) {
+        while let Some(record) = log.part.record(offset) {
             let next = offset.saturating_add(stride).min(log.part.end());
             let cell = log.cells(offset, next);
             let is_lit = self.view.lit().map_or(self.shows(Extra::Keys), |lit| lit == subjects::key(record.key));
@@ -81,7 +82,7 @@ impl Picture<'_> {
 
     /// Whether a record is poison or was passed over. Whole logs also show the repeated ones.
     fn is_faulty(&self, log: &Log, offset: u64) -> bool {
-        let fate = self.world.record(log.id, offset).and_then(|record| self.world.fates.get(record.id as usize));
+        let fate = log.part.record(offset).and_then(|record| self.world.observer.fates.get(record.id as usize));
         fate.is_some_and(|it| {
             it.poison || it.processed > 1 && self.shows(Extra::WholeLogs) || it.processed == 0 && offset < log.head
         })
@@ -90,7 +91,7 @@ impl Picture<'_> {
     fn draw_cell(&self, sketch: &mut Sketch, log: &Log, record: Record, offset: u64, ink: Ink) {
         let cell = log.cells(offset, offset + 1);
         // The records of a pasted backlog are not known one by one.
-        if self.world.fates.get(record.id as usize).is_some() {
+        if self.world.observer.fates.get(record.id as usize).is_some() {
             sketch.hit_area(cell.scaled(0.5), subjects::record(record.id), &format!("offset {offset}"));
         }
         if self.shows(Extra::CloseUp) {
@@ -112,7 +113,7 @@ impl Picture<'_> {
             }
             return;
         }
-        if self.world.is_plain() && !self.shows(Extra::Numbers) {
+        if self.world.naming().is_plain() && !self.shows(Extra::Numbers) {
             let key = Text::name(&format!("k{}", record.key)).small().ink(key_colour(record.key));
             if self.shows(Extra::Keys)
                 && record.key > 0
@@ -123,7 +124,8 @@ impl Picture<'_> {
             }
             return self.draw_key(sketch, cell, record.key, ink);
         }
-        let has_plain_key = self.shows(Extra::Keys) && record.key > 0 && self.world.product_of(record.key).is_none();
+        let has_plain_key =
+            self.shows(Extra::Keys) && record.key > 0 && self.world.naming().product_of(record.key).is_none();
         let is_numbered = self.shows(Extra::Numbers) && (log.id == 0 || offset == log.part.done_to());
         let written = if is_numbered { Some(offset) } else { has_plain_key.then_some(record.key.into()) };
         match written.map(|it| Text::soft(&number(it))).filter(|text| sketch.width_of(text) < cell.w) {
@@ -137,9 +139,9 @@ impl Picture<'_> {
         const PARCEL: [(f32, f32); 8] =
             [(0.1, 0.15), (0.4, 0.15), (0.4, 0.45), (0.6, 0.45), (0.6, 0.15), (0.9, 0.15), (0.9, 0.85), (0.1, 0.85)];
         let square = area.fitted(1.0).scaled(0.78);
-        match self.world.product_of(key) {
+        match self.world.naming().product_of(key) {
             Some(product) => sketch.product(square.middle(), square.w, product, ink),
-            None if self.world.is_plain() => sketch.record(square.middle(), square.w, ink),
+            None if self.world.naming().is_plain() => sketch.record(square.middle(), square.w, ink),
             None => sketch.path(&Path::in_area(square, &PARCEL).close(), Style::filled(ink)),
         }
     }

@@ -30,8 +30,8 @@ impl Picture<'_> {
     }
 
     fn draw_second_lane(&self, sketch: &mut Sketch, log: &Log) {
-        let Some(bookmark) = self.world.second_group.bookmark(log.id) else { return };
-        let name = self.world.group_name(SECOND_GROUP);
+        let Some(bookmark) = self.world.system.second_group.bookmark(log.id) else { return };
+        let name = self.world.naming().group_name(SECOND_GROUP);
         let lane = log.second_lane.bottom_part(0.8 * log.second_lane.h);
         let skipped = log.cells(log.part.base, bookmark.began).in_row(lane);
         let read = log.cells(bookmark.began, bookmark.committed).in_row(lane);

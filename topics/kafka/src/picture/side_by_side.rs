@@ -4,9 +4,9 @@ use super::notes::{note_text, overload_text};
 use super::timeline::PRODUCERS_STOPPED;
 use super::{Extra, Picture};
 use crate::names::colour_of;
-use crate::reports::length;
 use crate::rivals::Variant;
 use crate::settings::{Action, Settings, SideBySide};
+use crate::wording::length;
 use crate::world::World;
 use explainer::{Parts, View};
 use sim::Micros;
@@ -27,7 +27,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) {
     let shows_deploys = world.settings().side_by_side == SideBySide::Deploys;
     let own = Picture::new(world, at, &view);
     // Deploys are drawn without consumers, so only the note can show what has happened to one.
-    let news = own.on_new_action().filter(|_| shows_deploys && world.latest_action != Some(Action::Deploy));
+    let news =
+        own.note_on_new_action().filter(|_| shows_deploys && world.observer.latest_action != Some(Action::Deploy));
     let note = news.map(|it| it.text).or(winner).or_else(|| note(&own, shows_deploys));
     let note_row = sketch.note_row(2).only_if(note.is_some());
     let title_height = line + sketch.space.small;
@@ -143,8 +144,10 @@ impl Picture<'_> {
 
     /// How long the consumer that joined last has waited for its first partition.
     fn draw_newcomers_wait(&self, sketch: &mut Sketch, title: Area) {
-        let Some((who, rebalance)) = self.world.consumers.last().zip(self.world.rebalances.last()) else { return };
-        let holds = self.rows.iter().flat_map(|(_, part)| part.holds.iter());
+        let Some((who, rebalance)) = self.world.consumers().last().zip(self.world.observer.rebalances.last()) else {
+            return;
+        };
+        let holds = self.rows.iter().flat_map(|(_, part)| part.history.holds.iter());
         let first_read = holds.filter(|it| it.holder.reader() == Some(who.id)).map(|it| it.from).min();
         let name = self.consumer_name(who.id);
         let words = match first_read {

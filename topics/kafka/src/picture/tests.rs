@@ -123,7 +123,7 @@ fn what_is_pointed_at_is_what_is_there() {
         let at = |(x, y): (f32, f32)| scene.hit(x, y, 0.0).and_then(|hit| hit.subject);
         let grid = (0..width as u16).step_by(7).flat_map(|x| (0..height as u16).step_by(7).map(move |y| (x, y)));
         let reached: Vec<Subject> = grid.filter_map(|(x, y)| at((x.into(), y.into()))).collect();
-        for subject in (0..3).map(consumer).chain(world.rows().map(partition)) {
+        for subject in (0..3).map(consumer).chain(world.cluster().rows().map(partition)) {
             assert!(reached.contains(&subject), "{subject:?} at {width} × {height}");
         }
         let records = middles(&scene, "record");

@@ -2,9 +2,10 @@
 
 use super::{Extra, Picture};
 use crate::names::colour_of;
-use crate::reports::length;
+use crate::queries::PartitionView;
 use crate::subjects::{self, phase_words};
-use crate::types::{ConsumerId, PartId, Partition, Phase};
+use crate::types::{ConsumerId, PartId, Phase};
+use crate::wording::length;
 use crate::world::World;
 use draw::scene::{Ink, Scene, Token};
 use explainer::words::{count, seconds};
@@ -78,10 +79,10 @@ impl Picture<'_> {
     /// A bar for each round of the latest rebalance, from its first request to join until all members have joined.
     fn draw_rounds(&self, sketch: &mut Sketch, scale: TimeScale, row: Area) {
         let first_after = |moment: Micros, wanted: Phase| {
-            let phases = self.world.consumers.iter().flat_map(|who| who.phases.iter());
+            let phases = self.world.consumers().iter().flat_map(|who| self.world.history_of(who).phases.iter());
             phases.filter(|(from, phase)| *phase == wanted && *from > moment).map(|(from, _)| *from).min()
         };
-        let mut next = self.world.rebalances.last().map(|it| it.began);
+        let mut next = self.world.observer.rebalances.last().map(|it| it.began);
         let mut round = 0;
         while let Some(start) = next {
             round += 1;
@@ -128,7 +129,7 @@ impl Picture<'_> {
         // If the main picture has the readers already, this one has the consumers.
         let own_run = self.world.own_run_name();
         let shows_consumers = self.shows(Extra::Readers) && own_run.is_none();
-        let consumers = self.world.consumers.len().min(MOST_CONSUMER_LANES);
+        let consumers = self.world.consumers().len().min(MOST_CONSUMER_LANES);
         let lanes = if shows_consumers { consumers } else { self.rows.len() };
         let (causes, rest) = middle.split_top(line);
         let has_axis = rest.h >= line * (lanes.min(FULL_LANES) + 1) as f32;
@@ -137,7 +138,7 @@ impl Picture<'_> {
         let heading = match own_run {
             Some(name) => format!("{name} run"),
             None if !shows_consumers => "Who reads".into(),
-            None if consumers < self.world.consumers.len() => format!("the first {consumers}"),
+            None if consumers < self.world.consumers().len() => format!("the first {consumers}"),
             None => "Consumers".into(),
         };
         sketch.label(
@@ -171,7 +172,7 @@ impl Picture<'_> {
             Some(seconds) => Text::soft(&format!("{seconds} partition-seconds")).or(&format!("{total} in all")),
             None => Text::soft(&format!("{total} in all")),
         };
-        let rebalances = match self.world.rebalances_since(0) {
+        let rebalances = match self.world.observer.rebalances_since(0) {
             finished if self.is_rebalancing() => format!("in rebalance {}", finished + 1),
             finished => count(finished, "rebalance"),
         };
@@ -182,7 +183,7 @@ impl Picture<'_> {
     pub(super) fn draw_rebalances(&self, sketch: &mut Sketch, scale: TimeScale, named: usize) {
         const TRIANGLE: [(f32, f32); 3] = [(0.0, 0.2), (1.0, 0.2), (0.5, 1.0)];
         let arm = MARK_ARM * sketch.em;
-        for (age, rebalance) in self.world.rebalances.iter().rev().enumerate() {
+        for (age, rebalance) in self.world.observer.rebalances.iter().rev().enumerate() {
             for (index, start) in (0..).zip(rebalance.starts()) {
                 let mark = sketch.inside(Area::of_disc(Point::new(scale.x(start), scale.plot.y - 1.5 * arm), arm));
                 let is_over = index < rebalance.finished();
@@ -192,10 +193,10 @@ impl Picture<'_> {
                     sketch.keep_clear(mark);
                 }
                 if age < named && index == 0 {
-                    let cause = Text::soft(&self.world.with_names(&rebalance.cause)).optional();
+                    let cause = Text::soft(&self.world.naming().with_names(&rebalance.cause)).optional();
                     let beside = mark.moved(0.0, -arm / 2.0);
                     // Between two marks, a cause always belongs to the right one.
-                    let (left, is_only) = (Place::left_of(beside), self.world.rebalances.len() == 1);
+                    let (left, is_only) = (Place::left_of(beside), self.world.observer.rebalances.len() == 1);
                     sketch.label(cause, if is_only { left.or(Place::right_of(beside)) } else { left });
                 }
             }
@@ -209,10 +210,10 @@ impl Picture<'_> {
         let mut longest: Option<Gap> = None;
         for (index, parts) in self.rows.chunks(per_lane).enumerate() {
             // Among equals, the lanes take turns, so that a regular assignment does not show only one consumer.
-            let weight = |(place, (_, part)): &(usize, &(PartId, &Partition))| {
-                (part.pauses(0, self.at).longest, part.leaderless.len(), *place == index % per_lane)
+            let weight = |(place, (_, part)): &(usize, &(PartId, PartitionView))| {
+                (part.history.pauses(0, self.at).longest, part.history.leaderless.len(), *place == index % per_lane)
             };
-            let read = parts.iter().enumerate().filter(|(_, (_, part))| self.world.is_read(part));
+            let read = parts.iter().enumerate().filter(|(_, (_, part))| self.world.cluster().is_read(part.partition));
             let Some((_, &(id, part))) = read.max_by_key(weight) else { continue };
             let row = scale.plot.row(index, lanes);
             let named_every = ((sketch.em / row.h.max(1.0)).ceil() as usize).max(lanes.div_ceil(MOST_NAMES));
@@ -231,17 +232,17 @@ impl Picture<'_> {
         sketch: &mut Sketch,
         scale: TimeScale,
         id: PartId,
-        part: &Partition,
+        part: PartitionView,
         longest: &mut Option<Gap>,
     ) {
         self.partition_thing(sketch, scale.plot.flattened_to(scale.plot.h / 2.0), id, part);
-        let mut holds = part.holds.iter().peekable();
+        let mut holds = part.history.holds.iter().peekable();
         while let Some(hold) = holds.next() {
             let Some(who) = hold.holder.reader() else { continue };
             while holds.next_if(|next| next.holder.reader() == Some(who)).is_some() {}
             self.draw_reading(sketch, scale, hold.from, holds.peek().map_or(self.at, |next| next.from), who);
         }
-        for pause in part.each_pause(0, self.at) {
+        for pause in part.history.each_pause(0, self.at) {
             let (bar, length) = (scale.during(pause.start, pause.end, scale.plot), pause.end - pause.start);
             self.draw_gap(sketch, bar, "nobody", length, Token::Red);
             if length > longest.as_ref().map_or(0, |it| it.length) {
@@ -259,7 +260,7 @@ impl Picture<'_> {
                 sketch.label(name, Place::left_in(ahead.padded(sketch.space.small, 0.0)));
             }
         }
-        for &(from, until) in part.leaderless.iter() {
+        for &(from, until) in part.history.leaderless.iter() {
             let until = until.min(self.at);
             self.draw_gap(
                 sketch,
@@ -274,7 +275,7 @@ impl Picture<'_> {
     fn draw_reading(&self, sketch: &mut Sketch, scale: TimeScale, from: Micros, until: Micros, who: ConsumerId) {
         let mut bar = scale.during(from, until, scale.plot);
         sketch.rect(bar, THIN, Style::filled(Ink::with_alpha(colour_of(who), READ_ALPHA)));
-        let slow = self.world.consumer(who).and_then(|it| it.slow_record()).or(self.world.last_slow_record);
+        let slow = self.world.consumer(who).and_then(|it| it.slow_record()).or(self.world.observer.last_slow_record);
         if let Some(slow) = slow.filter(|it| it.who == who && it.from < until && from < it.until) {
             let busy = scale.during(slow.from.max(from), slow.until.min(until), bar);
             sketch.rect(busy, 0.0, Style::filled(faded(Token::Card)));
@@ -291,7 +292,7 @@ impl Picture<'_> {
     /// The form that fills a picture. The part “work” adds a lane for each consumer.
     fn draw_timeline(&self, sketch: &mut Sketch) {
         let consumers =
-            if self.shows(Extra::Fetched) { self.world.consumers.len().min(MOST_CONSUMER_LANES) } else { 0 };
+            if self.shows(Extra::Fetched) { self.world.consumers().len().min(MOST_CONSUMER_LANES) } else { 0 };
         let (names, rest) = sketch.stage().split_left((NAMES_WIDTH * sketch.em).min(sketch.stage().w / 4.0));
         let lanes = Track::rest().at_most(HIGHEST_LANE * sketch.em * self.rows.len() as f32);
         let [title, phases, _, plot, _] = rest.rows(
@@ -311,9 +312,9 @@ impl Picture<'_> {
 
     /// A lane for each of the first consumers, with what it does.
     fn draw_phases(&self, sketch: &mut Sketch, scale: TimeScale, consumers: usize) {
-        for who in self.world.consumers.iter().take(consumers) {
+        for who in self.world.consumers().iter().take(consumers) {
             let row = scale.plot.row(usize::from(who.id), consumers).inset(HAIRLINE);
-            let name = self.world.consumer_name(who.id);
+            let name = self.world.naming().consumer_name(who.id);
             sketch.hit_area(row, subjects::consumer(who.id), &name);
             sketch.label(
                 self.consumer_text(who.id, Text::soft).optional(),
@@ -321,7 +322,7 @@ impl Picture<'_> {
             );
             let mut until = self.at;
             // A consumer that joins later did not exist before its first start.
-            for &(from, phase) in who.phases.iter().rev().filter(|it| **it != (0, Phase::Down)) {
+            for &(from, phase) in self.world.history_of(who).phases.iter().rev().filter(|it| **it != (0, Phase::Down)) {
                 let look = if phase == Phase::Steady { Look::Tinted(colour_of(who.id)) } else { Look::Plain };
                 sketch.labelled_bar(scale.during(from, until, row), look, Text::new(phase_words(phase)).optional());
                 until = from;

@@ -1,5 +1,6 @@
 //! Charts of a run: the lag, and the cost of rebalances.
 
+use crate::observer::rebalances::Rebalance;
 use crate::types::*;
 use crate::world::World;
 use draw::chart::{Axis, Bar, Chart, Plot, Series};
@@ -25,14 +26,14 @@ fn secs(at: Micros) -> f64 {
 
 /// Charts the lag (uncommitted records): the total, plus a curve for each of the partitions that lag most.
 pub fn lag(world: &World) -> Chart {
-    let stats = &world.stats;
+    let stats = &world.observer.stats;
     let every = stats.lag.len().div_ceil(MAX_POINTS).max(1);
     let points = stats.lag.iter().step_by(every).map(|(at, lag)| (secs(*at), f64::from(*lag))).collect();
     let whole = Series { name: "all".into(), ink: Token::Ink, dashed: false, points };
     let mut series = vec![whole];
     // Plot the partitions with the largest lag summed over time. Consumer colours are not used, since one consumer may
     // read several partitions.
-    let parts: Vec<PartId> = world.read_rows().collect();
+    let parts: Vec<PartId> = world.cluster().read_rows().collect();
     let area = |part: &PartId| -> u64 {
         let of = |sample: &std::rc::Rc<[u32]>| u64::from(sample.get(usize::from(*part)).copied().unwrap_or(0));
         u64::MAX - stats.lags.iter().map(of).sum::<u64>()
@@ -47,7 +48,7 @@ pub fn lag(world: &World) -> Chart {
         let value = |sample: &std::rc::Rc<[u32]>| f64::from(sample.get(usize::from(part)).copied().unwrap_or(0));
         let both = stats.lag.iter().zip(stats.lags.iter()).step_by(every);
         let points: Vec<(f64, f64)> = both.map(|((at, _), sample)| (secs(*at), value(sample))).collect();
-        series.push(Series { name: world.part_name(part), ink, dashed: false, points });
+        series.push(Series { name: world.naming().part_name(part), ink, dashed: false, points });
     }
     Chart {
         key: "lag",
@@ -59,8 +60,8 @@ pub fn lag(world: &World) -> Chart {
 
 /// The latest rebalances, each with the generation or epoch that it led to.
 fn latest(world: &World) -> impl Iterator<Item = (String, &Rebalance)> {
-    let first = world.rebalances.len().saturating_sub(MAX_BARS);
-    world.rebalances.from(first).map(|it| {
+    let first = world.observer.rebalances.len().saturating_sub(MAX_BARS);
+    world.observer.rebalances.from(first).map(|it| {
         let label = if it.ended.is_some() { it.to.to_string() } else { format!("{}…", it.from + 1) };
         (label, it)
     })
@@ -124,11 +125,12 @@ mod tests {
         let Plot::Lines { series, .. } = &charts[0].plot else { panic!("lag is curves") };
         // At any time, the total lag is the sum of the lags of all partitions.
         let totals: Vec<f64> = series[0].points.iter().map(|point| point.1).collect();
-        let sums: Vec<f64> = run.stats.lags.iter().map(|lags| lags.iter().map(|lag| f64::from(*lag)).sum()).collect();
+        let sums: Vec<f64> =
+            run.observer.stats.lags.iter().map(|lags| lags.iter().map(|lag| f64::from(*lag)).sum()).collect();
         assert_eq!(totals, sums);
         assert_eq!(series.len(), 1 + 6);
         let Plot::Bars { bars, .. } = &charts[1].plot else { panic!("unread time is bars") };
-        assert_eq!(bars.len(), run.rebalances.len());
+        assert_eq!(bars.len(), run.observer.rebalances.len());
         assert!(bars.iter().all(|bar| bar.value > 0.0), "eager: everything stops");
         for chart in &charts {
             for (width, height) in [(320.0, 190.0), (560.0, 190.0)] {

@@ -5,50 +5,19 @@ mod pending;
 mod ranking;
 
 use crate::names::SECOND_GROUP;
-use crate::reports::{is_brief, length};
+use crate::observer::invariants::Invariant;
 use crate::settings::{Acks, Commit};
 use crate::traffic::Overload;
 use crate::types::Holder;
+use crate::wording::{is_brief, length};
 use crate::world::World;
 use draw::chart::Chart;
-use explainer::report::Claim;
 use explainer::words::{count, whole_percent};
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts, Verdict, grouped};
 use sim::{MS, Micros, SECOND, decimal, quantile};
 
 /// Delay statistics cover this many of the most recent records.
 const WINDOW: usize = 10_000;
-const CLAIMS: &[Claim] = &[
-    Claim::new(
-        "one-owner",
-        "No partition has two owners in one generation or epoch",
-        "A partition had two owners in one generation or epoch",
-    ),
-    Claim::new("processed", "Every record is processed at least once", "A record was never processed"),
-    Claim::new("acked", "No acknowledged record is lost", "An acknowledged record was lost"),
-    Claim::new("stored-once", "No record is stored twice", "A record was stored twice"),
-    Claim::new("processed-once", "No record is processed twice", "A record was processed twice"),
-    Claim::new(
-        "order",
-        "Records with the same key are processed and retried in order",
-        "Records with the same key were handled out of order",
-    ),
-    Claim::new(
-        "commits",
-        "A committed offset never goes back, unless the log is truncated",
-        "A committed offset went back",
-    ),
-    Claim::new(
-        crate::recovery::CHECK,
-        "After the faults end, every partition is read again",
-        "A partition stayed unread after the faults had ended",
-    ),
-    Claim::new(
-        "least-moves",
-        "A sticky assignor moves no more partitions than it must",
-        "A sticky assignor moved more partitions than it had to",
-    ),
-];
 
 /// Compares the moves of a rebalance with the fewest that give even shares. Range may move fewer, and stay uneven.
 fn necessary_moves(moved: u32, least: u32) -> String {
@@ -71,7 +40,7 @@ impl Readouts for World {
         let mut out = Vec::new();
         let mut add = |key, value: Option<f64>, text: String, unit, label: String| {
             let text = if value.is_some() { text } else { "–".into() };
-            out.push(Readout { key, value, text, unit, label: self.with_names(&label) });
+            out.push(Readout { key, value, text, unit, label: self.naming().with_names(&label) });
         };
         self.add_side_by_side(&mut add);
         let own_run = self.own_run_name().map_or(String::new(), |name| format!(" ({name} run)"));
@@ -94,29 +63,29 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let mut checks = Vec::new();
-        for claim in CLAIMS {
-            if claim.key == "least-moves" && !self.is_sticky() {
+        for &invariant in Invariant::ALL {
+            if invariant == Invariant::LeastMoves && !self.settings().is_sticky() {
                 continue;
             }
-            let verdict = match self.watch.broken.verdict(claim.key) {
-                Verdict::Broken(at, why) => Verdict::Broken(at, self.with_names(&why)),
+            let verdict = match self.observer.invariants.broken.verdict(invariant) {
+                Verdict::Broken(at, why) => Verdict::Broken(at, self.naming().with_names(&why)),
                 Verdict::Holds => Verdict::Holds,
             };
-            checks.push(claim.judged(verdict));
+            checks.push(invariant.judged(verdict));
         }
         checks
     }
 
     fn pending_reason(&self, check: &Check) -> Option<String> {
-        pending::reason(self, check.key)
+        pending::reason(self, Invariant::of(check)?)
     }
 
     fn charts(&self) -> Vec<Chart> {
         let mut charts = Vec::new();
-        if self.stats.lag.len() > 1 {
+        if self.observer.stats.lag.len() > 1 {
             charts.push(charts::lag(self));
         }
-        if !self.rebalances.is_empty() {
+        if !self.observer.rebalances.is_empty() {
             charts.push(charts::unread(self));
             charts.push(charts::moved(self));
         }
@@ -154,7 +123,7 @@ impl World {
         add("longest", value, text, "s", "longest pause so far, in which a partition had no consumer".into());
         let (value, text) = seconds(pauses.total);
         add("unread", value, text, "s", "without a consumer, added up over all partitions (partition-seconds)".into());
-        let rebalances = self.rebalances_since(0);
+        let rebalances = self.observer.rebalances_since(0);
         let (value, text) = whole(rebalances.into());
         add(
             "rebalances",
@@ -166,19 +135,19 @@ impl World {
     }
 
     fn add_lag(&self, add: &mut AddReadout) {
-        let (value, text) = whole(self.lag());
+        let (value, text) = whole(self.system.lag());
         let (lag_warning, _) = self.traffic_warnings();
         let label = format!("records of lag: the group can read them, and has not committed them{lag_warning}");
         add("lag", value, text, "", label);
-        let worst = self.read_rows().filter_map(|id| Some((self.part(id)?.lag(), id))).max_by_key(|it| it.0);
+        let worst = self.cluster().read_rows().filter_map(|id| Some((self.part(id)?.lag(), id))).max_by_key(|it| it.0);
         let (most_lag, id) = worst.unwrap_or_default();
         let (value, text) = whole(most_lag);
-        let label = format!("records of that lag are in {}", self.part_name(id));
+        let label = format!("records of that lag are in {}", self.naming().part_name(id));
         add("lag-most", value, text, "", if most_lag > 0 { label } else { String::new() });
         if self.settings().second_group_start().is_some() {
             let progress = self.second_progress();
             let billing = progress.unwrap_or_default();
-            let name = self.group_name(SECOND_GROUP);
+            let name = self.naming().group_name(SECOND_GROUP);
             for (key, records, label) in [
                 (
                     "second-skipped",
@@ -195,7 +164,7 @@ impl World {
     }
 
     fn add_peak_lag_and_deploy(&self, add: &mut AddReadout) {
-        let peak = self.stats.lag.iter().map(|(_, lag)| *lag).max().unwrap_or(0);
+        let peak = self.observer.stats.lag.iter().map(|(_, lag)| *lag).max().unwrap_or(0);
         let (value, text) = whole(peak.into());
         add("lag-peak", value, text, if peak == 1 { "record" } else { "records" }, "of lag at its peak".into());
         let took = self.rollout.ended.map(|ended| ended - self.rollout.began);
@@ -214,13 +183,13 @@ impl World {
         add("leaderless", value, text, "s", label.into());
         let keyless = self.keyless().len();
         let (value, text) = whole(keyless as u64);
-        let (all, keys) = (count(self.sources(), "partition"), count(self.settings().keys, "key"));
+        let (all, keys) = (count(self.cluster().sources(), "partition"), count(self.settings().keys, "key"));
         let label = format!("of {all} cannot get records: with {keys}, no key goes there");
         add("keyless", value, text, "", if keyless > 0 { label } else { String::new() });
     }
 
     fn add_last_rebalance(&self, add: &mut AddReadout) {
-        let last = self.rebalances.iter().rev().find(|it| it.ended.is_some());
+        let last = self.observer.rebalances.iter().rev().find(|it| it.ended.is_some());
         let moved = last.map(|it| f64::from(it.moved));
         let least = last.map_or(0, |it| it.least);
         let text = last.map_or(String::new(), |it| it.moved.to_string());
@@ -244,14 +213,14 @@ impl World {
         add("unread-last", last.and(value), text, "s", String::new());
         let (value, text) = whole(u64::from(last.map_or(0, |it| it.stopped)));
         let label = last.filter(|it| it.stopped > 0).map_or(String::new(), |it| {
-            let all = count(self.read_rows().count(), "partition");
+            let all = count(self.cluster().read_rows().count(), "partition");
             format!("of {all} had no consumer during the last rebalance; the longest pause was {}", length(it.longest))
         });
         add("stopped", last.and(value), text, "", label);
     }
 
     fn add_consumers(&self, add: &mut AddReadout) {
-        let s = &self.stats;
+        let s = &self.observer.stats;
         let (value, text) = whole(s.again);
         let twice = match self.settings().commit {
             Commit::Transaction => "results committed",
@@ -271,7 +240,7 @@ impl World {
     }
 
     fn add_delays(&self, add: &mut AddReadout) {
-        let delays = quantile::sorted_latest(&self.stats.delays, WINDOW);
+        let delays = quantile::sorted_latest(&self.observer.stats.delays, WINDOW);
         let at_p = |p: f64| quantile::of_sorted(&delays, p);
         let ms = |v: Option<Micros>| (v.map(|v| v as f64), v.map_or(String::new(), |v| grouped(v as i64)));
         let (value, text) = ms(at_p(0.5));
@@ -285,7 +254,7 @@ impl World {
     }
 
     fn add_mishaps(&self, add: &mut AddReadout) {
-        let s = &self.stats;
+        let s = &self.observer.stats;
         // With acks=0 there are no acknowledgements, so a record counts as lost if the producer considers it written.
         let lost = match self.settings().acks {
             Acks::None => "records that producers consider written, and that no log has any more",
@@ -298,7 +267,11 @@ impl World {
             ("retries", s.retries, ""),
             ("set-aside", s.set_aside, "records that could not be processed: they were skipped, or are dead letters"),
             ("refused", s.commits_refused, if s.commits_refused == 1 { "commit refused" } else { "commits refused" }),
-            ("poll-timeouts", self.poll_timeouts.into(), "poll timeouts: a consumer exceeded max.poll.interval.ms"),
+            (
+                "poll-timeouts",
+                self.observer.poll_timeouts.into(),
+                "poll timeouts: a consumer exceeded max.poll.interval.ms",
+            ),
             ("messages", s.group_messages, ""),
         ] {
             let (value, text) = whole(n);
@@ -308,16 +281,16 @@ impl World {
     }
 
     fn add_write_costs(&self, add: &mut AddReadout) {
-        let (value, text) = whole(self.stats.ack_wait / self.stats.acked.max(1) / MS);
+        let (value, text) = whole(self.observer.stats.ack_wait / self.observer.stats.acked.max(1) / MS);
         add("ack-wait", value, text, "ms", "that a producer waits for an acknowledgement, on average".into());
-        let failed = self.fates.iter().filter(|fate| fate.given_up).count();
+        let failed = self.observer.fates.iter().filter(|fate| fate.given_up).count();
         let (value, text) = whole(failed as u64);
         let label = if failed > 0 { "records that producers gave up with an error" } else { "" };
         add("given-up", value, text, "", label.into());
     }
 
     fn add_key_spread(&self, add: &mut AddReadout) {
-        let sizes = || self.partitions.iter().map(|part| part.log.len() as u64);
+        let sizes = || self.partitions().map(|part| part.log.len() as u64);
         let (value, text) = whole(sizes().filter(|size| *size > 0).count() as u64);
         add("used", value, text, "", String::new());
         // The share comes with its base, because the first few records say little about the run.
@@ -330,17 +303,17 @@ impl World {
     }
 
     fn add_group_totals(&self, add: &mut AddReadout) {
-        let s = &self.stats;
-        let (_, epoch) = self.group.state();
+        let s = &self.observer.stats;
+        let epoch = self.system.coordinator.group.status().epoch;
         add("generation", Some(f64::from(epoch)), epoch.to_string(), "", String::new());
-        let members = self.group_view().members.len() as u64;
+        let members = self.system.group_view().members.len() as u64;
         let (value, text) = whole(members);
         add("members", value, text, "", String::new());
         let held = self.latest_owner();
         add("owner", held.map(f64::from), held.map_or(String::new(), |who| who.to_string()), "", String::new());
         let throughput = (self.now > 0).then(|| s.processed as f64 * SECOND as f64 / self.now as f64);
         add("throughput", throughput, decimal::fixed(throughput.unwrap_or(0.0), 1), "/s", String::new());
-        let waiting = self.read_rows().map(|part| self.waiting_in(part)).fold(0, u64::saturating_add);
+        let waiting = self.cluster().read_rows().map(|part| self.waiting_in(part)).fold(0, u64::saturating_add);
         let readers = self.shares().iter().filter(|share| **share > 0).count() as u64;
         for (key, n) in [
             ("waiting", waiting),
@@ -371,12 +344,12 @@ impl World {
 
     /// How many partitions each running consumer owns.
     pub fn shares(&self) -> Vec<usize> {
-        self.consumers.iter().filter(|it| it.up()).map(|it| it.claims.len()).collect()
+        self.consumers().iter().filter(|it| it.up()).map(|it| it.claims.len()).collect()
     }
 
     /// The number of keys that map to a different partition of the first topic than at the start of the run.
     fn rekeyed(&self) -> u64 {
-        let now = self.topics.first().map_or(1, |topic| topic.parts.len() as u32);
+        let now = self.cluster().topics.first().map_or(1, |topic| topic.parts.len() as u32);
         let before = self.settings().partitions_per_topic().min(now);
         let moved = |key: &u32| self.settings().partition_for(*key, before) != self.settings().partition_for(*key, now);
         (1..=self.settings().keys).filter(moved).count() as u64
@@ -384,7 +357,7 @@ impl World {
 
     /// The number of the consumer that reads the first partition.
     fn latest_owner(&self) -> Option<u32> {
-        match self.part(self.rows().next()?)?.holder() {
+        match self.part(self.cluster().rows().next()?)?.holder() {
             Holder::Reads(who) => Some(u32::from(who) + 1),
             _ => None,
         }

@@ -89,20 +89,20 @@ fn a_run_begins_with_the_pasted_readers_and_offsets() {
     let data = Data { group: Some(group(&text)) };
     for assignor in AssignorChoice::all() {
         let mut world = World::new(&Settings { assignor, ..Settings::new() }, 7, &data);
-        let readers: Vec<Holder> = world.partitions.iter().map(|part| part.holder()).collect();
+        let readers: Vec<Holder> = world.partitions().map(|part| part.holder()).collect();
         let [a, b] = [0, 1].map(Holder::Reads);
         assert_eq!(readers, [a, a, a, b], "{assignor:?}");
-        let committed: Vec<Option<u64>> = world.partitions.iter().map(|part| part.committed).collect();
+        let committed: Vec<Option<u64>> = world.partitions().map(|part| part.offset.committed).collect();
         assert_eq!(committed, [Some(500), Some(7), None, None]);
-        assert_eq!((world.partitions[0].lag(), world.partitions[1].lag()), (9, 2));
+        assert_eq!((world.part(0).unwrap().lag(), world.part(1).unwrap().lag()), (9, 2));
         // While nothing happens, the consumers keep their partitions and work off the lag.
         world.advance(20_000_000);
-        assert_eq!(world.rebalances.len(), 0, "{assignor:?}");
-        assert!(world.partitions[0].committed >= Some(509), "{:?}", world.partitions[0].committed);
+        assert_eq!(world.observer.rebalances.len(), 0, "{assignor:?}");
+        assert!(world.part(0).unwrap().offset.committed >= Some(509), "{:?}", world.part(0).unwrap().offset.committed);
         // When a third consumer joins, the sticky assignors balance the group by moving one partition.
         world.act(20_000_000, &Action::Join).expect("a third one");
         world.advance(60_000_000);
-        let after: Vec<Holder> = world.partitions.iter().map(|part| part.holder()).collect();
+        let after: Vec<Holder> = world.partitions().map(|part| part.holder()).collect();
         assert!(after.iter().all(|holder| matches!(holder, Holder::Reads(_))), "{assignor:?}: {after:?}");
         let moved = readers.iter().zip(&after).filter(|(before, after)| before != after).count();
         let sticky = matches!(assignor, AssignorChoice::Sticky | AssignorChoice::CooperativeSticky);
@@ -116,11 +116,11 @@ fn an_empty_group_has_no_consumers_until_one_joins() {
     let data = Data { group: Some(group(&offsets(&[("orders", 0, "5", "9", "-"), ("orders", 1, "5", "9", "-")]))) };
     for assignor in [AssignorChoice::Range, AssignorChoice::CooperativeSticky, AssignorChoice::Uniform] {
         let mut world = World::new(&Settings { assignor, ..Settings::new() }, 7, &data);
-        assert!(world.consumers.is_empty());
+        assert!(world.consumers().is_empty());
         world.advance(1_000_000);
         world.act(1_000_000, &Action::Join).expect("the first");
         world.advance(20_000_000);
-        assert!(world.partitions.iter().all(|part| part.holder() == Holder::Reads(0)), "{assignor:?}");
+        assert!(world.partitions().all(|part| part.holder() == Holder::Reads(0)), "{assignor:?}");
     }
 }
 
@@ -221,14 +221,14 @@ proptest! {
         prop_assert!(bad.is_empty(), "{bad:?}");
         let settings = Settings { assignor, production_time: Seconds(5), ..Settings::new() };
         let world = World::new(&settings, 7, &Data { group: Some(group.clone()) });
-        prop_assert_eq!(world.consumers.len(), group.members.len());
-        for ((_, _, told), part) in print::all(&group).zip(&world.partitions) {
+        prop_assert_eq!(world.consumers().len(), group.members.len());
+        for ((_, _, told), part) in print::all(&group).zip(world.partitions()) {
             // A run ignores a committed offset beyond the end of the log.
             let end = told.end.or(told.committed).unwrap_or(0);
-            prop_assert_eq!((part.committed, part.base), (told.committed.filter(|at| *at <= end), end));
+            prop_assert_eq!((part.offset.committed, part.base), (told.committed.filter(|at| *at <= end), end));
             if let Some(owner) = told.owner {
-                let steady = world.consumers[owner].phase == Phase::Steady;
-                let subscribed = world.consumers[owner].topics.contains(&part.tp.topic);
+                let steady = world.consumers()[owner].phase == Phase::Steady;
+                let subscribed = world.consumers()[owner].topics.contains(&part.tp.topic);
                 prop_assert!(!steady || !subscribed || part.holder() == Holder::Reads(owner as u16), "{:?}", part.holder());
             }
         }

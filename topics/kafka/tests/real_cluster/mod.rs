@@ -7,8 +7,8 @@ mod outcome;
 mod sample;
 
 use super::runs;
-use crate::reports::length;
 use crate::settings::Action;
+use crate::wording::length;
 use crate::{Data, ENTRY, REGISTRATION, Settings, World};
 use explainer::{Actions, Simulation};
 pub use inputs::Inputs;

@@ -53,16 +53,16 @@ impl Tolerance {
 
 impl Outcome {
     pub fn of(world: &World) -> Outcome {
-        let partitions = || world.rows().filter_map(|id| world.part(id));
-        let stats = &world.stats;
+        let partitions = || world.cluster().rows().filter_map(|id| world.part(id));
+        let stats = &world.observer.stats;
         let pauses = world.pauses(0, world.now);
         let delays = quantile::sorted_latest(&stats.delays, usize::MAX);
-        let errors = Vec::from_iter(world.exceptions.iter().map(|it| it.name().to_string()));
+        let errors = Vec::from_iter(world.observer.exceptions.iter().map(|it| it.name().to_string()));
         Outcome {
-            running: world.consumers.iter().filter(|it| it.up()).map(|it| it.id + 1).collect(),
+            running: world.consumers().iter().filter(|it| it.up()).map(|it| it.id + 1).collect(),
             owners: partitions().map(|it| it.holder().reader().map_or(0, |who| who + 1)).collect(),
-            evictions: world.evictions.into(),
-            poll_timeouts: world.poll_timeouts.into(),
+            evictions: world.observer.stats.evictions.into(),
+            poll_timeouts: world.observer.poll_timeouts.into(),
             errors,
             processed: stats.processed - stats.again,
             repeated: stats.again,

@@ -2,14 +2,18 @@
 //! and the small delays that decide races.
 
 use super::Script;
-use crate::cluster::ClusterTask;
-use crate::consumer::{ConsumerStep, ConsumerTask};
 use crate::settings::Action;
-use crate::world::{MAX_CONSUMERS, RandomStreams, Task};
+use crate::system::MAX_CONSUMERS;
+use crate::system::cluster::ClusterMessage;
+use crate::system::consumer::{ConsumerMessage, Step};
+use crate::system::network::Message;
+use crate::system::producer::ProducerMessage;
+use crate::system::random::RandomStreams;
 use crate::{Data, World};
 use explainer::{Actions, Simulation};
 use sim::random::{Stream, stream};
 use sim::{MS, Micros};
+use std::rc::Rc;
 
 /// How much earlier or later an action takes effect. Real timers drift, and a client needs time to connect.
 const ACTION_SHIFT: Micros = 300 * MS;
@@ -38,9 +42,9 @@ pub fn run(script: &Script, number: u64) -> Option<World> {
     settings.network_latency.0 += u64::from(random.below(BROKER_DELAY_MS));
     let mut world = World::new(&settings, script.inputs.seed.wrapping_add(number), &Data::default());
     let own = RandomStreams::new(script.inputs.seed);
-    world.random.arrivals = own.arrivals;
-    world.random.keys = own.keys;
-    world.create_producers();
+    world.system.random.arrivals = own.arrivals;
+    world.system.random.keys = own.keys;
+    world.tell(Message::Producers(ProducerMessage::Start));
 
     let longest_delays =
         (0..MAX_CONSUMERS).map(|_| Micros::from(random.below(CLIENT_DELAY as u32) * random.below(2))).collect();
@@ -61,7 +65,7 @@ impl Sample {
     }
 
     fn advance(&mut self, to: Micros) {
-        while let Some(next) = self.world.queue.next_at().filter(|next| *next <= to) {
+        while let Some(next) = self.world.system.net.queue.next_at().filter(|next| *next <= to) {
             if !self.delayed_to.contains(&next) {
                 self.delay_tasks(next);
             }
@@ -71,35 +75,35 @@ impl Sample {
         self.world.advance(to.max(self.world.now));
     }
 
-    fn longest_delay_of(&self, task: &Task) -> Option<Micros> {
-        let task = match task {
-            Task::Consumer(task) => task,
+    fn longest_delay_of(&self, message: &Message) -> Option<Micros> {
+        let (who, step) = match message {
+            Message::Consumer(who, ConsumerMessage::Step { step, .. }) => (*who, step),
             // Real followers do not fetch in step.
-            Task::Cluster(ClusterTask::Fetched(..)) => return Some(self.world.settings().follower_delay.micros()),
+            Message::Cluster(ClusterMessage::Fetched(..)) => {
+                return Some(self.world.settings().follower_delay.micros());
+            }
             _ => return None,
         };
-        let longest = self.longest_delays[usize::from(task.who)];
-        match task.step {
-            ConsumerStep::Heartbeat(_) | ConsumerStep::PollToCommit | ConsumerStep::FetchArrived(_) => Some(longest),
-            ConsumerStep::CoordinatorFound(Some(_)) if self.world.consumer(task.who)?.epoch > 0 => {
-                Some(RECONNECT_STEPS * longest)
-            }
+        let longest = self.longest_delays[usize::from(who)];
+        match step {
+            Step::Heartbeat(_) | Step::PollToCommit | Step::FetchArrived(_) => Some(longest),
+            Step::CoordinatorFound(Some(_)) if self.world.consumer(who)?.epoch > 0 => Some(RECONNECT_STEPS * longest),
             _ => None,
         }
     }
 
     fn delay_tasks(&mut self, due: Micros) {
-        let tasks = Vec::from_iter(std::iter::from_fn(|| self.world.queue.pop(due)));
+        let tasks = Vec::from_iter(std::iter::from_fn(|| self.world.system.net.queue.pop(due)));
         for (_, task) in tasks {
             // Whether a poll bypasses the background thread is a race between two threads.
-            if let Task::Consumer(ConsumerTask { who, step: ConsumerStep::RecordDone(_), .. }) = task
+            if let Message::Consumer(who, ConsumerMessage::Step { step: Step::RecordDone(_), .. }) = task
                 && self.random.below(RACE_ODDS) == 0
             {
-                self.world.consumer_mut(who).unwrap().inner.may_bypass_thread = false;
+                Rc::make_mut(&mut self.world.system.consumers[usize::from(who)]).process.may_bypass_thread = false;
             }
             let at = due + self.longest_delay_of(&task).map_or(0, |most| self.up_to(most));
             self.delayed_to.push(at);
-            self.world.queue.schedule(at, task);
+            self.world.system.net.queue.schedule(at, task);
         }
     }
 }

@@ -4,6 +4,7 @@ use super::Classic;
 use super::members::Member;
 use crate::group::ids;
 use crate::group::types::*;
+use explainer::impossible;
 use sim::Micros;
 use std::rc::Rc;
 
@@ -124,7 +125,7 @@ impl Classic {
 
     /// Lets a static member come back with a new member id, and fences the old id.
     fn replace(&mut self, now: Micros, from: Token, old: &Id, id: Id, request: JoinGroup, out: &mut Vec<Answer>) {
-        let Some(place) = self.place(old) else { return };
+        let Some(place) = self.place(old) else { return impossible!("an instance id belongs to a member") };
         let before = self.members.remove(place);
         if let Some(token) = before.awaiting_join {
             out.push((token, Response::JoinGroup(JoinAnswer::refused(Error::FencedInstanceId, old.clone()))));

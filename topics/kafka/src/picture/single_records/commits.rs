@@ -1,13 +1,15 @@
 //! One log, and under it the results of two consumers. After a crash, their rows overlap or leave a hole.
 
 use super::{Cells, Shade, warning};
-use crate::journal::Batch;
 use crate::names::colour_of;
+use crate::observer::journal::Batch;
 use crate::picture::Picture;
 use crate::picture::logs::draw_ribbon;
 use crate::picture::notes::note_text;
+use crate::queries::PartitionView;
 use crate::settings::Commit;
-use crate::types::{Consumer, PartId, Partition};
+use crate::system::consumer::Consumer;
+use crate::types::PartId;
 use draw::scene::Token;
 use explainer::words::{capitalised, count};
 use sketch::sizes::{CARD_CORNER, LINE_HEIGHT, MEDIUM, THICK, THIN};
@@ -42,13 +44,13 @@ impl Picture<'_> {
     /// Whether there are two consumers, of which none has restarted, and only records that can be processed.
     pub(super) fn fits_commits(&self) -> bool {
         let world = self.world;
-        world.consumers.len() == 2
-            && world.consumers.iter().all(|it| it.life == u32::from(!it.up()))
+        world.consumers().len() == 2
+            && world.consumers().iter().all(|it| it.life == u32::from(!it.up()))
             && world.settings().poison_share.0 == 0
     }
 
-    fn handover(&self, part: &Partition) -> Handover {
-        let journal = &self.world.journal;
+    fn handover(&self, part: PartitionView) -> Handover {
+        let journal = &self.world.observer.journal;
         let first = journal.batches.first().map(|it| it.who);
         let has_passed = first.is_some() && part.holder().reader().is_some_and(|who| Some(who) != first);
         let resumed = journal.batches.iter().find(|it| Some(it.who) != first).map(|it| it.start);
@@ -63,7 +65,7 @@ impl Picture<'_> {
         self.world.settings().commit == Commit::Transaction
     }
 
-    pub(super) fn draw_commits(&self, sketch: &mut Sketch, id: PartId, part: &Partition) {
+    pub(super) fn draw_commits(&self, sketch: &mut Sketch, id: PartId, part: PartitionView) {
         let lane = Track::share(1.5).at_most(HIGHEST_LANE * sketch.em);
         let line = sketch.lines(1);
         let heading = sketch.lines(2).only_if(sketch.size != Size::Phone);
@@ -99,12 +101,12 @@ impl Picture<'_> {
             let is_plain = self.fate(record.id).processed > 0 && !offsets.contains(&offset);
             self.draw_record(sketch, cells.at(offset), record.id, if is_plain { Shade::Done } else { Shade::Fresh });
         }
-        for (who, lane) in self.world.consumers.iter().zip([upper, lower]) {
+        for (who, lane) in self.world.consumers().iter().zip([upper, lower]) {
             self.draw_seated(sketch, names.in_row(lane), who.id);
             let results = Cells { first: cells.first.in_row(lane).flattened_to(1.2 * cells.first.h) };
             self.draw_results(sketch, who, results, cells.first.bottom(), &handover);
             for offset in handover.hole().filter(|_| handover.batch.is_some_and(|it| it.who != who.id)) {
-                let Some(record) = self.world.record(id, offset) else { continue };
+                let Some(record) = part.record(offset) else { continue };
                 self.draw_record(sketch, results.at(offset).scaled(0.8), record.id, Shade::Missing);
             }
         }
@@ -134,7 +136,7 @@ impl Picture<'_> {
 
     /// A consumer's results on a thread. That of the second reader comes down from the log, which ends at `log_y`.
     fn draw_results(&self, sketch: &mut Sketch, who: &Consumer, cells: Cells, log_y: f32, handover: &Handover) {
-        let attempts = || self.world.journal.attempts.iter().filter(|it| it.who == who.id);
+        let attempts = || self.world.observer.journal.attempts.iter().filter(|it| it.who == who.id);
         let is_first = handover.batch.is_some_and(|it| it.who == who.id);
         let Some(start) = (if is_first { Some(0) } else { handover.resumed }) else { return };
         let from = cells.at(start).left_middle();
@@ -151,7 +153,7 @@ impl Picture<'_> {
                 sketch.line(cell.point(0.05, 0.95), cell.point(0.95, 0.05), Style::line(Token::Ink, MEDIUM));
             }
         }
-        if !who.up() && !self.world.closed.contains(&who.id) {
+        if !who.up() && !self.world.has_closed(who.id) {
             let radius = (LINE_HEIGHT * sketch.em).min(next.w / 4.0);
             let badge = sketch.inside(Area::of_disc(next.left_middle().right(radius), radius));
             sketch.failure_badge(badge.middle(), radius);
@@ -161,9 +163,12 @@ impl Picture<'_> {
     }
 
     fn commits_note(&self, handover: &Handover) -> Text {
-        let stats = &self.world.stats;
-        let [record, result, done] =
-            if self.world.is_plain() { ["record", "result", "processed"] } else { ["order", "label", "printed"] };
+        let stats = &self.world.observer.stats;
+        let [record, result, done] = if self.world.naming().is_plain() {
+            ["record", "result", "processed"]
+        } else {
+            ["order", "label", "printed"]
+        };
         let Some(first) = handover.batch.and_then(|it| self.world.consumer(it.who)) else {
             return note_text(&format!("Each {record} needs one {result}."), "");
         };

@@ -5,7 +5,7 @@ use crate::names::colour_of;
 use crate::picture::Picture;
 use crate::picture::consumers::Seat;
 use crate::picture::notes::note_text;
-use crate::types::Partition;
+use crate::queries::PartitionView;
 use draw::scene::Token;
 use explainer::words::{capitalised, count, number};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, ICON, LINE_HEIGHT, MEDIUM};
@@ -22,16 +22,16 @@ impl Picture<'_> {
         let [consumers, _, names, logs] =
             body.columns(0.0, [Track::fixed(sized(sketch, NAMES_WIDTH)), narrow, narrow, Track::rest()]);
         let lowest = LINE_HEIGHT * sketch.em;
-        let height = |part: &Partition, across: usize| {
+        let height = |part: PartitionView, across: usize| {
             (part.log.len().div_ceil(across) as f32 * logs.w / across as f32).max(lowest)
         };
-        let needed = |across| self.rows.iter().map(|(_, part)| height(part, across)).sum::<f32>();
+        let needed = |across| self.rows.iter().map(|(_, part)| height(*part, across)).sum::<f32>();
         let row_count = self.rows.len() as f32;
         let Some(across) = RECORDS_PER_LINE.into_iter().find(|it| needed(*it) + gap * row_count <= logs.h) else {
             return self.draw(sketch);
         };
         let size = logs.w / across as f32;
-        let tracks = self.rows.iter().map(|(_, part)| Track::fixed(height(part, across))).collect();
+        let tracks = self.rows.iter().map(|(_, part)| Track::fixed(height(*part, across))).collect();
         let rows = logs.rows_of((logs.h - needed(across)) / row_count, tracks);
         let seats = self.seats(sketch, consumers);
         for (&(id, part), row) in self.rows.iter().zip(rows) {
@@ -62,13 +62,14 @@ impl Picture<'_> {
             }
         }
         self.draw_consumers(sketch, &seats);
-        let action_notes = [Self::on_new_action, Self::on_waiting_action, Self::on_deploy_step, Self::on_action];
-        if let Some(action) = action_notes.iter().find_map(|note| note(self)) {
+        if let Some(action) = self.note_on_actions() {
             sketch.label(action.text, Place::inside(note));
         } else if let Some((id, _)) = self.rows.iter().max_by_key(|(_, part)| part.log.len()) {
             let name = self.part_label(*id);
-            let head =
-                format!("{} gets the most.", if self.world.topics.len() == 1 { capitalised(&name) } else { name });
+            let head = format!(
+                "{} gets the most.",
+                if self.world.cluster().topics.len() == 1 { capitalised(&name) } else { name }
+            );
             let detail = format!("Its consumer is {} behind.", count(self.world.waiting_in(*id), "record"));
             sketch.label(note_text(&head, &detail), Place::inside(note));
         }

@@ -4,7 +4,8 @@ use super::{Cells, NAMES_WIDTH, Shade, draw_slot, sized};
 use crate::names::{colour_of, key_colour};
 use crate::picture::notes::note_text;
 use crate::picture::{Picture, previous_owner};
-use crate::types::{KeyId, PartId, Partition, RecordId};
+use crate::queries::PartitionView;
+use crate::types::{KeyId, PartId, RecordId};
 use draw::scene::Token;
 use explainer::words::{capitalised, number};
 use sim::Micros;
@@ -50,16 +51,17 @@ impl Picture<'_> {
     pub(super) fn fits_key_order(&self) -> bool {
         let world = self.world;
         self.rows.len() <= MOST_PARTITIONS
-            && world.topics.len() == 1
+            && world.cluster().topics.len() == 1
             && world.settings().keys >= KEY
-            && world.fates.iter().filter(|it| it.key == KEY).count() <= EVENTS.len()
+            && world.observer.fates.iter().filter(|it| it.key == KEY).count() <= EVENTS.len()
     }
 
     fn numbered_records(&self) -> Vec<Numbered> {
         let mut all: Vec<Numbered> = Vec::new();
-        let events = if self.world.is_plain() { PLAIN_EVENTS } else { EVENTS };
-        for ((id, _), event) in (0..).zip(self.world.fates.iter()).filter(|(_, it)| it.key == KEY).zip(events) {
-            let processed = self.world.journal.attempts.iter().find(|it| it.job.record == id).map(|it| it.at);
+        let events = if self.world.naming().is_plain() { PLAIN_EVENTS } else { EVENTS };
+        for ((id, _), event) in (0..).zip(self.world.observer.fates.iter()).filter(|(_, it)| it.key == KEY).zip(events)
+        {
+            let processed = self.world.observer.journal.attempts.iter().find(|it| it.job.record == id).map(|it| it.at);
             let overtaken = processed.and_then(|at| all.iter().find(|it| it.processed.is_none_or(|older| at < older)));
             let overtook = overtaken.map(|it| it.event);
             all.push(Numbered { id, number: all.len() + 1, event, processed, overtook });
@@ -77,9 +79,9 @@ impl Picture<'_> {
         let settings = self.world.settings();
         let [old, new] =
             [settings.partitions, self.rows.len() as u32].map(|all| (all, settings.partition_for(KEY, all)));
-        let has_key = |part: &Partition| part.number == new.1 || part.log.iter().any(|it| it.key == KEY);
+        let has_key = |part: PartitionView| part.number == new.1 || part.log.iter().any(|it| it.key == KEY);
         let shows_all = sketch.size != Size::Phone || self.rows.len() <= 2;
-        let shown = Vec::from_iter(self.rows.iter().filter(|(_, part)| shows_all || has_key(part)));
+        let shown = Vec::from_iter(self.rows.iter().filter(|(_, part)| shows_all || has_key(*part)));
         let places = shown.iter().map(|(_, part)| part.end() + 1).fold(FEWEST_CELLS, u64::max);
         let switch = producer.fitted(1.0);
         for (index, &&(id, part)) in shown.iter().enumerate() {
@@ -118,7 +120,7 @@ impl Picture<'_> {
         self.draw_switch(sketch, producer, switch);
         sketch.label(key_order_note(&records, old.1 != new.1), Place::inside(note));
         let first_after_pause =
-            records.iter().position(|it| self.fate(it.id).made >= self.world.journal.producers_resumed);
+            records.iter().position(|it| self.fate(it.id).made >= self.world.observer.journal.producers_resumed);
         draw_sequence(sketch, strip, &records, first_after_pause);
     }
 
@@ -142,7 +144,7 @@ impl Picture<'_> {
         sketch: &mut Sketch,
         seat: Area,
         cells: Cells,
-        (id, part): (PartId, &Partition),
+        (id, part): (PartId, PartitionView),
         records: &[Numbered],
     ) {
         let all = cells.span(0, part.end() + 1);
@@ -167,7 +169,7 @@ impl Picture<'_> {
             };
             sketch.rect(cell.inset(THIN / 2.0), 0.0, Style::filled(tint(it.colour())).outlined(it.colour(), MEDIUM));
             let digit = Text::name(&number(it.number));
-            if self.world.is_plain() {
+            if self.world.naming().is_plain() {
                 sketch.label(digit, Place::at(cell.middle()));
             } else {
                 self.draw_key(sketch, cell.scaled(1.15), KEY, it.colour().into());

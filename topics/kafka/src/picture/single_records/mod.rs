@@ -13,8 +13,10 @@ use super::consumers::Seat;
 use super::records::PROCESSED_ALPHA;
 use super::{MAX_NAMES_SHARE, Picture};
 use crate::names::{TOPICS, colour_of};
+use crate::observer::records::RecordStatus;
+use crate::queries::PartitionView;
 use crate::subjects;
-use crate::types::{ConsumerId, PartId, Partition, RecordId, RecordStatus};
+use crate::types::{ConsumerId, PartId, RecordId};
 use draw::scene::{Ink, Token};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Path, Place, Size, Sketch, Style, Text, WIRE, faded, tint};
@@ -85,13 +87,13 @@ impl Picture<'_> {
     pub(super) fn draw_story(&self, sketch: &mut Sketch, story: Story) {
         let world = self.world;
         let Some(&(id, part)) = self.rows.first().filter(|_| !world.setup.is_pasted) else { return self.draw(sketch) };
-        let is_short = world.fates.len() <= MOST_RECORDS && world.journal.is_complete();
-        let is_one_log = is_short && world.sources() == 1;
+        let is_short = world.observer.fates.len() <= MOST_RECORDS && world.observer.journal.is_complete();
+        let is_one_log = is_short && world.cluster().sources() == 1;
         match story {
             Story::Replicas if is_one_log => self.draw_replicas(sketch, id, part),
             Story::Commits if is_one_log && self.fits_commits() => self.draw_commits(sketch, id, part),
             Story::KeyOrder if is_short && self.fits_key_order() => self.draw_key_order(sketch),
-            Story::Poison if is_one_log && world.consumers.len() == 1 => self.draw_poison(sketch, id, part),
+            Story::Poison if is_one_log && world.consumers().len() == 1 => self.draw_poison(sketch, id, part),
             Story::HotKey if sketch.size == Size::Phone => self.draw_hot_key(sketch),
             _ => self.draw(sketch),
         }
@@ -106,11 +108,11 @@ impl Picture<'_> {
     }
 
     fn fate(&self, record: RecordId) -> RecordStatus {
-        self.world.fates.get(record as usize).copied().unwrap_or_default()
+        self.world.observer.fates.get(record as usize).copied().unwrap_or_default()
     }
 
     fn product_name(&self, record: RecordId) -> &'static str {
-        self.world.product_of(self.fate(record).key).map_or("record", |product| product.name())
+        self.world.naming().product_of(self.fate(record).key).map_or("record", |product| product.name())
     }
 
     fn draw_sign(&self, sketch: &mut Sketch, area: Area, record: RecordId, shade: Shade) {
@@ -153,7 +155,7 @@ impl Picture<'_> {
         let paper = cell.scaled(0.84);
         let ink = if shade == Shade::Fresh { colour_of(who).into() } else { faded(colour_of(who)) };
         sketch.path(&Path::in_area(paper, &PAPER).close(), Style::filled(Token::Card).outlined(ink, MEDIUM));
-        if self.world.is_plain() {
+        if self.world.naming().is_plain() {
             return self.draw_sign(sketch, paper, record, shade);
         }
         self.draw_sign(sketch, paper.top_part(0.72 * paper.h), record, shade);
@@ -163,7 +165,7 @@ impl Picture<'_> {
     }
 
     /// Returns the frame of the read head, if somebody reads the partition.
-    fn draw_head(&self, sketch: &mut Sketch, cells: Cells, id: PartId, part: &Partition) -> Option<Area> {
+    fn draw_head(&self, sketch: &mut Sketch, cells: Cells, id: PartId, part: PartitionView) -> Option<Area> {
         let who = part.holder().reader()?;
         let frame = cells.at(self.world.read_head(id)).grown(THICK);
         sketch.rect(frame, frame.h / 7.0, Style::line(colour_of(who), THICK));

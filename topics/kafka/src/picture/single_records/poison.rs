@@ -3,8 +3,9 @@
 use super::{Cells, Shade, draw_slot, warning};
 use crate::picture::Picture;
 use crate::picture::notes::note_text;
+use crate::queries::PartitionView;
 use crate::settings::OnFailure;
-use crate::types::{PartId, Partition, RecordId};
+use crate::types::{PartId, RecordId};
 use draw::scene::Token;
 use explainer::words::{count, number};
 use sketch::sizes::{BADGE_RADIUS, MEDIUM, THICK, THIN};
@@ -16,7 +17,7 @@ const ARROW_CELLS: u64 = 2;
 const HIGHEST_ROW: Em = Em(6.5);
 
 impl Picture<'_> {
-    pub(super) fn draw_poison(&self, sketch: &mut Sketch, id: PartId, part: &Partition) {
+    pub(super) fn draw_poison(&self, sketch: &mut Sketch, id: PartId, part: PartitionView) {
         let world = self.world;
         let further = self.rows.get(1).zip(self.rows.last());
         let row = Track::rest().at_most(HIGHEST_ROW * sketch.em);
@@ -62,7 +63,7 @@ impl Picture<'_> {
         } else if let Some((offset, record)) = poison {
             let words = if self.fate(record).set_aside { "skipped" } else { "poison" };
             sketch.label(warning(words), Place::below(cells.at(offset).grown(THICK)));
-            if !world.blocked.is_empty() && offset + 1 < part.end() {
+            if world.observer.consumers.iter().any(|it| it.blocked_by.is_some()) && offset + 1 < part.end() {
                 let span =
                     cells.span(offset + 1, part.end()).in_row(below.top_part(below.h / 4.0)).padded(sketch.em, 0.0);
                 let bracket = Path::in_area(span, &[(0.0, 0.0), (0.0, 1.0), (1.0, 1.0), (1.0, 0.0)]);
@@ -73,7 +74,7 @@ impl Picture<'_> {
         sketch.label(self.poison_note(poison.map(|it| it.1)), Place::inside(note));
     }
 
-    fn draw_poisoned_log(&self, sketch: &mut Sketch, cells: Cells, id: PartId, part: &Partition) {
+    fn draw_poisoned_log(&self, sketch: &mut Sketch, cells: Cells, id: PartId, part: PartitionView) {
         self.partition_thing(sketch, cells.span(0, part.end() + 1), id, part);
         for (offset, record) in (0..).zip(part.log.iter()) {
             match self.fate(record.id) {
@@ -90,7 +91,7 @@ impl Picture<'_> {
 
     /// The latest attempts: a label for each success, and a cross for each failure.
     fn draw_attempts(&self, sketch: &mut Sketch, title: Area, cells: Cells, places: u64) {
-        let attempts = &self.world.journal.attempts;
+        let attempts = &self.world.observer.journal.attempts;
         sketch.label(Text::soft("attempts, one after the other"), Place::left_in(title));
         let lane = cells.span(0, places);
         sketch.line(lane.left_middle(), lane.right_middle(), Style::line(Token::Line, THIN));
@@ -108,13 +109,13 @@ impl Picture<'_> {
     fn poison_note(&self, poison: Option<RecordId>) -> Text {
         let Some(record) = poison else { return note_text("No record is poison so far.", "") };
         let name = self.product_name(record);
-        let failures = self.world.journal.attempts.iter().filter(|it| it.job.record == record).count();
+        let failures = self.world.observer.journal.attempts.iter().filter(|it| it.job.record == record).count();
         let detail = match self.world.settings().on_failure {
             _ if failures == 0 => {
                 return note_text(&format!("The red {name} is a poison record."), "It will fail every time.");
             }
             OnFailure::Block => "Everything behind it waits.",
-            OnFailure::Skip if self.world.is_plain() => {
+            OnFailure::Skip if self.world.naming().is_plain() => {
                 return note_text("The red record is skipped.", "It is never processed.");
             }
             OnFailure::Skip => return note_text(&format!("The red {name} is skipped."), "It never gets a label."),
@@ -132,7 +133,7 @@ impl Picture<'_> {
 }
 
 /// An arrow for each failure of a record, from its cell to its next one in these logs.
-fn draw_moves(sketch: &mut Sketch, mut from: Area, record: RecordId, logs: [(Cells, &Partition); 2]) {
+fn draw_moves(sketch: &mut Sketch, mut from: Area, record: RecordId, logs: [(Cells, PartitionView); 2]) {
     for (cells, part) in logs {
         for (offset, _) in (0..).zip(part.log.iter()).filter(|(_, it)| it.id == record) {
             let to = cells.at(offset);

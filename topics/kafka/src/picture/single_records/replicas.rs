@@ -1,14 +1,17 @@
 //! One partition on its brokers: the replicas' logs, the high watermark, and the acknowledgements for the producer.
 
 use super::{Cells, Shade, draw_slot, sized, warning};
-use crate::cluster::ClusterTask;
+use crate::observer::messages::MessageKind;
 use crate::picture::Picture;
 use crate::picture::notes::note_text;
-use crate::sending::{PendingRecord, SendState};
+use crate::queries::PartitionView;
 use crate::settings::Acks;
 use crate::subjects;
-use crate::types::{BrokerId, Disk, MessageKind, PartId, Partition, RecordId};
-use crate::world::Task;
+use crate::system::cluster::Disk;
+use crate::system::cluster::{ClusterMessage, LinkId};
+use crate::system::network::Message;
+use crate::system::producer::{PendingRecord, SendState};
+use crate::types::{BrokerId, PartId, RecordId};
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use explainer::words::{count, number};
@@ -40,12 +43,12 @@ impl Replica {
 }
 
 impl Picture<'_> {
-    pub(super) fn draw_replicas(&self, sketch: &mut Sketch, id: PartId, part: &Partition) {
+    pub(super) fn draw_replicas(&self, sketch: &mut Sketch, id: PartId, part: PartitionView) {
         let is_wide = sketch.size != Size::Phone;
         let pill = Track::fixed(PILL_HEIGHT * sketch.em);
         let rows = Track::rest().at_most(HIGHEST_ROWS * sketch.em);
         let rows = if is_wide { rows.at_least(LOWEST_ROWS * sketch.em) } else { rows };
-        let is_about_waits = self.world.settings().idempotent && self.world.least_in_sync(part) == 1;
+        let is_about_waits = self.world.settings().idempotent && part.min_isr == 1;
         let waits = Track::fixed(WAITS_HEIGHT * sketch.em).optional().only_if(is_wide && is_about_waits);
         let [heading, rows, foot, note, waits] = sketch.stage().rows(
             if is_wide { sketch.space.medium } else { sketch.space.small },
@@ -55,7 +58,7 @@ impl Picture<'_> {
         let [brokers, logs, road, producer] =
             rows.columns(0.0, [fixed(BROKERS_WIDTH), Track::rest(), fixed(ROAD_WIDTH), fixed(PRODUCER_WIDTH)]);
 
-        let places = (part.end() + 1).max(self.world.fates.len() as u64).max(FEWEST_CELLS);
+        let places = (part.end() + 1).max(self.world.observer.fates.len() as u64).max(FEWEST_CELLS);
         let mut replicas = Vec::new();
         for (index, &broker) in part.replicas.iter().enumerate() {
             let row = logs.row(index, part.replicas.len());
@@ -92,11 +95,11 @@ impl Picture<'_> {
         }
     }
 
-    fn draw_broker(&self, sketch: &mut Sketch, area: Area, part: &Partition, id: BrokerId) {
-        let is_up = self.world.brokers.get(usize::from(id)).is_some_and(|it| it.up);
+    fn draw_broker(&self, sketch: &mut Sketch, area: Area, part: PartitionView, id: BrokerId) {
+        let is_up = self.world.cluster().brokers.get(usize::from(id)).is_some_and(|it| it.up);
         let leads = part.leader == Some(id);
         let role = match (is_up, leads) {
-            _ if self.world.disk(id) == Some(Disk::Lost) => warning("no disk"),
+            _ if self.world.cluster().broker(id).disk == Disk::Lost => warning("no disk"),
             (false, _) => warning("crashed"),
             (true, true) => Text::name("leader"),
             (true, false) => Text::soft("follower"),
@@ -117,13 +120,13 @@ impl Picture<'_> {
         sketch.label(text, Place::inside(caption));
     }
 
-    fn draw_replica(&self, sketch: &mut Sketch, part: &Partition, replica: &Replica) {
-        let is_up = self.world.serves(replica.broker);
+    fn draw_replica(&self, sketch: &mut Sketch, part: PartitionView, replica: &Replica) {
+        let is_up = self.world.cluster().serves(replica.broker);
         let leads = part.leader == Some(replica.broker);
         let lost = if self.world.settings().acks == Acks::None { "lost" } else { "acked, but lost" };
         let has_acks = leads && self.world.settings().acks != Acks::None;
         let mut faulty: Option<(Area, &str)> = None;
-        let erased = part.replica(replica.broker).map_or(&[][..], |place| &part.followers[place].erased);
+        let erased = part.replica(replica.broker).map_or(&[][..], |place| part.history.erased(place));
         for (index, &record) in replica.records.iter().chain(erased).enumerate() {
             let cell = replica.cells.at(index as u64);
             let fate = self.fate(record);
@@ -156,13 +159,13 @@ impl Picture<'_> {
 
     /// Records that were sent to a dead leader with acks=0. They stand behind the end of its log.
     fn draw_dropped(&self, sketch: &mut Sketch, replicas: &[Replica]) {
-        let Some(dead) =
-            replicas.iter().find(|it| !self.world.serves(it.broker) && self.world.disk(it.broker) == Some(Disk::InUse))
-        else {
+        let Some(dead) = replicas.iter().find(|it| {
+            !self.world.cluster().serves(it.broker) && self.world.cluster().broker(it.broker).disk == Disk::InUse
+        }) else {
             return;
         };
         let mut cell = dead.slot();
-        for (record, fate) in (0..).zip(self.world.fates.iter()) {
+        for (record, fate) in (0..).zip(self.world.observer.fates.iter()) {
             if fate.lost && !replicas.iter().any(|it| it.records.contains(&record)) {
                 self.draw_record(sketch, cell.scaled(0.85), record, Shade::Missing);
                 cell = cell.moved(cell.w, 0.0);
@@ -177,11 +180,11 @@ impl Picture<'_> {
     }
 
     fn pending(&self) -> impl Iterator<Item = &PendingRecord> {
-        self.world.producers.iter().flat_map(|it| &it.queues).flat_map(|it| &it.records)
+        self.world.system.producers.all.iter().flat_map(|it| &it.queues).flat_map(|it| &it.records)
     }
 
     fn is_acknowledged(&self, record: RecordId) -> bool {
-        self.fate(record).acked || self.pending().any(|it| it.record == record && it.state == SendState::Acking)
+        self.fate(record).acked || self.pending().any(|it| it.record.id == record && it.state == SendState::Acking)
     }
 
     fn draw_travelling(&self, sketch: &mut Sketch, middle: Point, cells: Cells, record: RecordId) {
@@ -193,8 +196,9 @@ impl Picture<'_> {
     fn draw_fetches(&self, sketch: &mut Sketch, leader: &Replica, replicas: &[Replica], turn_x: f32) {
         let world = self.world;
         let start = leader.slot().point(1.0, 0.95);
-        let follows =
-            |it: &&Replica| it.broker != leader.broker && world.serves(it.broker) && world.serves(leader.broker);
+        let follows = |it: &&Replica| {
+            it.broker != leader.broker && world.cluster().serves(it.broker) && world.cluster().serves(leader.broker)
+        };
         for (index, follower) in replicas.iter().filter(follows).enumerate() {
             let end = follower.slot().right_middle().right(THIN);
             let corner = Point::new(turn_x, end.y);
@@ -207,8 +211,13 @@ impl Picture<'_> {
                     Place::ending_at(above).within(above.x - leader.slot().x - THICK),
                 );
             }
-            let answer = ClusterTask::Fetched(leader.broker, follower.broker);
-            let due = world.queue.iter().find(|(_, task)| matches!(task, Task::Cluster(it) if *it == answer));
+            let answer = ClusterMessage::Fetched(LinkId { leader: leader.broker, follower: follower.broker });
+            let due = world
+                .system
+                .net
+                .queue
+                .iter()
+                .find(|(_, message)| matches!(message, Message::Cluster(it) if *it == answer));
             if let Some(((arrives, _), record)) = due.zip(leader.records.get(follower.records.len())) {
                 let share = between(self.at, arrives.saturating_sub(world.settings().latency()), arrives);
                 self.draw_travelling(sketch, corner.along(end, share), leader.cells, *record);
@@ -228,7 +237,7 @@ impl Picture<'_> {
         let pile = below.moved(0.0, below.h);
         if !unsent.is_empty() && pile.bottom() < column.bottom() {
             for (cell, pending) in pile.scaled(0.9).grid(unsent.len(), 1, THIN).cells().zip(&unsent) {
-                self.draw_record(sketch, cell.fitted(1.0), pending.record, Shade::Fresh);
+                self.draw_record(sketch, cell.fitted(1.0), pending.record.id, Shade::Fresh);
             }
             sketch.label(Text::soft("to retry").optional(), Place::below(pile));
         }
@@ -249,7 +258,7 @@ impl Picture<'_> {
         } else {
             Path::rounded(&[Point::new(tip.x + sketch.em, turn.y), turn, person.top_middle()], sketch.space.small)
         };
-        if self.world.serves(leader.broker) {
+        if self.world.cluster().serves(leader.broker) {
             sketch.arrow(person.left_middle(), tip, Style::line(WIRE, THIN));
             if acks != Acks::None {
                 sketch.arrow_along(&back, Style::line(if is_refusing { Token::Red } else { Token::Green }, MEDIUM));
@@ -271,19 +280,25 @@ impl Picture<'_> {
         }
     }
 
-    fn replicas_note(&self, id: PartId, part: &Partition) -> Text {
+    fn replicas_note(&self, id: PartId, part: PartitionView) -> Text {
         let world = self.world;
-        let least = world.least_in_sync(part);
+        let least = part.min_isr;
         let acks = world.settings().acks;
-        let newest_safe = part.high_watermark.checked_sub(1).and_then(|offset| world.record(id, offset));
-        let (head, detail) = if world.stats.lost > 0 {
-            (format!("The crash has cost {}.", count(world.stats.lost, "record")), "The producer does not know.")
-        } else if world.brokers.iter().any(|it| it.disk == Disk::Lost) && acks != Acks::None {
+        let newest_safe = part.high_watermark.checked_sub(1).and_then(|offset| part.record(offset));
+        let (head, detail) = if world.observer.stats.lost > 0 {
+            (
+                format!("The crash has cost {}.", count(world.observer.stats.lost, "record")),
+                "The producer does not know.",
+            )
+        } else if world.cluster().brokers.iter().any(|it| it.disk == Disk::Lost) && acks != Acks::None {
             ("A disk is gone.".into(), "No acknowledged record is lost so far.")
-        } else if world.leader(id).is_none() {
+        } else if world.cluster().leader(id).is_none() {
             ("The leader is down.".into(), "Nobody can write, or read.")
-        } else if world.stats.copies > 0 {
-            (format!("Retries have left {}.", count(world.stats.copies, "duplicate")), "Only the acks were missing.")
+        } else if world.observer.stats.copies > 0 {
+            (
+                format!("Retries have left {}.", count(world.observer.stats.copies, "duplicate")),
+                "Only the acks were missing.",
+            )
         } else if part.isr.len() < least {
             let detail = if acks == Acks::All { "The leader refuses new records." } else { "Nothing new can be read." };
             (format!("Fewer than {} replicas are in sync.", number(least)), detail)

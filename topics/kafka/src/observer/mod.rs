@@ -1,0 +1,296 @@
+//! All that only the picture, the notes and the readouts need. The observer gets the system's reports and may read the
+//! system, which cannot read the observer.
+
+mod captions;
+pub mod history;
+pub mod invariants;
+pub mod journal;
+pub mod messages;
+mod outages;
+pub mod rebalances;
+pub mod records;
+
+use crate::group::types::Error;
+use crate::names::Naming;
+use crate::settings::Action;
+use crate::system::System;
+use crate::system::consumer::Exception;
+use crate::system::report::{ConsumerReport, GroupReport, Report};
+use crate::types::{BrokerId, ConsumerId, Holder, PartId, SlowRecord};
+use crate::world::Setup;
+use derive_where::derive_where;
+use explainer::{Event, impossible};
+use history::{ConsumerHistory, LatePoll, PartitionHistory};
+use invariants::InvariantChecker;
+use journal::Journal;
+use messages::{MessageKind, Place, SentMessage};
+use outages::Outage;
+use rebalances::{Baseline, Rebalance};
+use records::{ProducerHistory, RecordStatus, Stats};
+use sim::Micros;
+use sim::cow_vec::CowVec;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// With more partitions than this, only the total lag is sampled, and not the lag of each partition.
+const MAX_LAG_CURVES: usize = 60;
+/// In a larger group, what each consumer does is left out.
+const MAX_SMALL_GROUP: usize = 12;
+
+#[derive(Clone, Default)]
+#[derive_where(Hash)]
+pub struct Observer {
+    /// These three are indexed by their ids.
+    pub partitions: Vec<Rc<PartitionHistory>>,
+    pub consumers: Vec<Rc<ConsumerHistory>>,
+    pub producers: Vec<ProducerHistory>,
+    /// By `RecordId`.
+    pub fates: CowVec<RecordStatus>,
+    pub stats: Stats,
+    pub invariants: InvariantChecker,
+    /// Messages in flight, and the latest that have arrived.
+    pub messages: VecDeque<Rc<SentMessage>>,
+    /// The events with the model's ids, such as C1.
+    pub events: Rc<Vec<Event>>,
+    /// The same events with the names that the reader sees.
+    #[derive_where(skip)]
+    pub captions: Rc<Vec<Event>>,
+
+    pub rebalances: CowVec<Rebalance>,
+    baseline: Baseline,
+    /// In the order of their ends.
+    pub late_polls: CowVec<LatePoll>,
+    /// How often a consumer has exceeded `max.poll.interval.ms`.
+    pub poll_timeouts: u32,
+    /// Each kind of exception that a consumer has thrown, once.
+    pub exceptions: Vec<Exception>,
+    #[derive_where(skip)]
+    pub last_slow_record: Option<SlowRecord>,
+    #[derive_where(skip)]
+    pub journal: Journal,
+
+    #[derive_where(skip)]
+    outage: Outage,
+    /// The brokers that are registered again, but not yet in sync with all leaders.
+    returning: Vec<BrokerId>,
+    /// With acks=0: how many records were sent to a dead broker, and are in no event yet.
+    never_arrived: u32,
+
+    /// The time of the user's last action.
+    pub last_action: Micros,
+    /// That action, with a join as the start of the new consumer.
+    #[derive_where(skip)]
+    pub latest_action: Option<Action>,
+    /// When the last timer that an action has started is due. Those that the group starts by itself do not count,
+    /// because they can follow each other for ever.
+    pub last_timer: Micros,
+}
+
+/// The observer at work, at one moment.
+pub struct Observation<'a> {
+    at: Micros,
+    setup: &'a Setup,
+    system: &'a System,
+    seen: &'a mut Observer,
+}
+
+/// An element of a list, which grows if it is too short.
+fn entry<T: Clone + Default>(list: &mut Vec<T>, index: usize) -> &mut T {
+    if list.len() <= index {
+        list.resize(index + 1, T::default());
+    }
+    &mut list[index]
+}
+
+impl Observer {
+    pub fn of<'a>(&'a mut self, system: &'a System, setup: &'a Setup) -> Observation<'a> {
+        Observation { at: system.net.now(), setup, system, seen: self }
+    }
+
+    /// Lets the histories begin now, at time 0, and forgets how the group has formed.
+    pub fn restart_clock(&mut self) {
+        self.messages.clear();
+        self.late_polls = CowVec::default();
+        self.rebalances = CowVec::default();
+        self.stats = Stats::default();
+        self.events = Rc::default();
+        self.captions = Rc::default();
+        self.baseline.cause = None;
+        self.baseline.since = 0;
+        for part in self.partitions.iter_mut().map(Rc::make_mut) {
+            let holder = part.holder();
+            part.holds = CowVec::default();
+            part.set_holder(0, holder);
+        }
+        for consumer in self.consumers.iter_mut().map(Rc::make_mut) {
+            let present = consumer.phases.last().map(|(_, phase)| (0, *phase));
+            consumer.phases = CowVec::default();
+            present.into_iter().for_each(|it| _ = consumer.phases.push(it));
+        }
+    }
+}
+
+impl<'a> Observation<'a> {
+    pub fn record(&mut self, report: Report) {
+        match report {
+            Report::Cluster(report) => self.on_cluster(report),
+            Report::Group(report) => self.on_group(report),
+            Report::Consumer(who, report) => self.on_consumer(who, report),
+            Report::Producer(id, report) => self.on_producer(id, report),
+            Report::ConnectionsClosed(broker) => {
+                let records = std::mem::take(&mut self.seen.never_arrived);
+                if records > 0 {
+                    self.caption_never_arrived(broker, records);
+                }
+            }
+            Report::SecondGroupBegan(parts) => self.caption_second_group(&parts),
+            Report::NewHolder(part, holder) => {
+                let at = self.at;
+                self.partition(part).set_holder(at, holder);
+            }
+            Report::AwaitedTimer(due) => self.seen.last_timer = self.seen.last_timer.max(due),
+            Report::Alarm(_) => impossible!("the world takes its alarms"),
+        }
+    }
+
+    /// Notes an action, after its immediate effects.
+    pub fn record_action(&mut self, action: &Action) {
+        self.seen.last_action = self.at;
+        self.seen.latest_action = Some(match action {
+            Action::Join => Action::Start(self.system.consumers.len() as u32),
+            _ => action.clone(),
+        });
+        self.track_leaderless_time();
+        self.on_group(GroupReport::Progress);
+    }
+
+    pub fn sample_lag(&mut self, is_deploying: bool) {
+        self.watch_recovery(is_deploying);
+        let cluster = &self.system.cluster;
+        let capped = |lag: u64| lag.min(u64::from(u32::MAX)) as u32;
+        let lag_of = |id| if cluster.is_read(cluster.partition(id)) { capped(self.system.lag_of(id)) } else { 0 };
+        let curves = if cluster.partitions.len() <= MAX_LAG_CURVES { cluster.partition_ids() } else { 0..0 };
+        self.seen.stats.lag.push((self.at, capped(self.system.lag())));
+        self.seen.stats.lags.push(curves.map(lag_of).collect());
+    }
+
+    /// Begins the histories of the partitions that have none.
+    pub fn add_partitions(&mut self) {
+        let mut new = PartitionHistory::default();
+        new.set_holder(self.at, Holder::Nobody);
+        self.seen.partitions.resize(self.system.cluster.partitions.len(), Rc::new(new));
+    }
+
+    /// The same for the clients.
+    pub fn add_clients(&mut self) {
+        self.seen.producers.resize(self.system.settings.producers, ProducerHistory::default());
+        self.seen.consumers.resize(self.system.consumers.len(), Rc::default());
+    }
+
+    fn naming(&self) -> Naming<'a> {
+        Naming::new(self.setup, self.system)
+    }
+
+    fn partition(&mut self, id: PartId) -> &mut PartitionHistory {
+        Rc::make_mut(&mut self.seen.partitions[usize::from(id)])
+    }
+
+    fn consumer(&mut self, who: ConsumerId) -> &mut ConsumerHistory {
+        Rc::make_mut(&mut self.seen.consumers[usize::from(who)])
+    }
+
+    fn is_group_small(&self) -> bool {
+        self.system.consumers.len() <= MAX_SMALL_GROUP
+    }
+
+    fn on_consumer(&mut self, who: ConsumerId, report: ConsumerReport) {
+        let at = self.at;
+        match report {
+            ConsumerReport::Started => {
+                self.consumer(who).has_closed = false;
+                self.caption_start(who);
+            }
+            ConsumerReport::NewPhase(phase) => _ = self.consumer(who).phases.push((at, phase)),
+            ConsumerReport::Woke => self.caption_wake(who),
+            ConsumerReport::Closing(parts) => self.caption_closing(who, &parts),
+            ConsumerReport::Closed => {
+                self.consumer(who).has_closed = true;
+                self.caption_closed(who);
+            }
+            ConsumerReport::Exited => {
+                let history = self.consumer(who);
+                history.late_since = None;
+                history.last_exception = None;
+            }
+            ConsumerReport::FindsCoordinator(broker) => self.draw_search_for_coordinator(who, broker),
+            ConsumerReport::Request { request, epoch } => self.draw_request(who, &request, epoch),
+            ConsumerReport::Reply(reply) => self.draw_reply(who, &reply),
+            ConsumerReport::HeardOfRebalance => self.caption_rebalance_notice(who),
+            ConsumerReport::SawNewPartitions => self.set_cause(format!("C{} sees that topics have changed", who + 1)),
+            ConsumerReport::Assigned { generation, members, least, most } => {
+                self.caption_assignment(who, generation, members, least, most);
+            }
+            ConsumerReport::Revoked(parts) => self.caption_revoked(who, &parts),
+            ConsumerReport::Began(begun) => {
+                begun.iter().for_each(|(part, start)| self.watch_start(who, *part, *start));
+                self.caption_reading(who, &begun);
+            }
+            ConsumerReport::PollTimeout => {
+                self.seen.poll_timeouts += 1;
+                self.caption_poll_timeout(who);
+            }
+            ConsumerReport::Rejected(error) => self.caption_membership_error(who, error),
+            ConsumerReport::Fenced(error) => {
+                let is_unreleased = error == Error::UnreleasedInstanceId;
+                self.note_exception(if is_unreleased {
+                    Exception::UnreleasedInstanceId
+                } else {
+                    Exception::FencedInstanceId
+                });
+                self.caption_fenced(who, error);
+            }
+            // The assignor never learns which partitions it had, so the next rebalance may move any number.
+            ConsumerReport::LostPartitions => self.seen.baseline.exits = None,
+            ConsumerReport::Fetch(broker) => {
+                self.draw_fetch(MessageKind::Fetch, Place::Consumer(who), Place::Broker(broker))
+            }
+            ConsumerReport::Fetched { broker, records } => {
+                let kind = MessageKind::Fetched(u16::try_from(records).unwrap_or(u16::MAX));
+                self.draw_fetch(kind, Place::Broker(broker), Place::Consumer(who));
+            }
+            ConsumerReport::Late => _ = self.consumer(who).late_since.get_or_insert(at),
+            ConsumerReport::Polled => {
+                if let Some(from) = self.consumer(who).late_since.take() {
+                    self.seen.late_polls.push(LatePoll { who, from, until: at });
+                }
+            }
+            ConsumerReport::Batch { first, end, records } => self.seen.journal.add_batch(at, who, first, end, records),
+            ConsumerReport::SlowRecordDone(slow) => self.seen.last_slow_record = Some(slow),
+            ConsumerReport::Attempted(work, outcome) => self.on_attempt(who, work, outcome),
+            ConsumerReport::ResultCommitted(work) => self.count_processed(who, work),
+            ConsumerReport::Rewound(part) => {
+                if self.seen.outage.rewound.last() != Some(&part) {
+                    self.seen.outage.rewound.push(part);
+                }
+            }
+            ConsumerReport::CommitRefused(error) => {
+                self.seen.stats.commits_refused += 1;
+                self.caption_commit_refused(who, error);
+            }
+            ConsumerReport::CommitAccepted => self.consumer(who).last_exception = None,
+            ConsumerReport::CommitThrew(exception) => {
+                self.note_exception(exception);
+                // Commits that fail in a row for one reason share an event.
+                if self.consumer(who).last_exception.replace(exception) != Some(exception) {
+                    self.caption_exception(who, exception);
+                }
+            }
+        }
+    }
+
+    fn note_exception(&mut self, exception: Exception) {
+        if !self.seen.exceptions.contains(&exception) {
+            self.seen.exceptions.push(exception);
+        }
+    }
+}

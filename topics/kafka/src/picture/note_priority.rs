@@ -1,0 +1,162 @@
+//! Which note the picture shows. A note says only whether it is true; when it is wanted is decided here alone.
+
+use super::logs::MOVE_IS_NEWS;
+use super::notes::Note;
+use super::{Extra, Picture};
+use crate::observer::invariants::Invariant;
+use explainer::Verdict;
+use sim::{Micros, SECOND};
+
+const ACTION_IS_NEWS: Micros = 2 * SECOND;
+const VIOLATION_IS_NEWS: Micros = 3 * SECOND;
+/// These parts have their own notes on the result of an action.
+const WITH_OWN_RESULT: [Extra; 4] = [Extra::Readers, Extra::WholeLogs, Extra::ShareNote, Extra::Numbers];
+
+/// When a note has a certain rank.
+#[derive(Clone, Copy)]
+enum When {
+    Always,
+    ActionIsNew,
+    /// The brokers have just lost a record, or stored one twice.
+    LossIsNew,
+    /// Only a consumer has just skipped or repeated one.
+    SkipOrRepeatIsNew,
+    PartitionHasNoLeader,
+    /// The latest action waits for a session to end, or for partitions to move to other consumers.
+    ActionIsHeldUp,
+    ActionIsUnderWay,
+    /// The action has just ended, and left nothing that needs an explanation.
+    ActionEndedPlainly,
+    ConsumersAreIdle,
+}
+
+type Rule<'a> = (When, fn(&Picture<'a>) -> Option<Note>);
+
+impl<'a> Picture<'a> {
+    /// The first note that is wanted and true is shown. A note can have several ranks.
+    const NOTES_BY_PRIORITY: [Rule<'a>; 26] = [
+        // What has just happened.
+        (When::ActionIsNew, Self::on_action),
+        (When::LossIsNew, Self::on_damage),
+        (When::SkipOrRepeatIsNew, Self::on_records),
+        // What holds the system up.
+        (When::PartitionHasNoLeader, Self::on_damage),
+        (When::Always, Self::on_brokers),
+        (When::Always, Self::on_slow_batches),
+        (When::ActionIsHeldUp, Self::on_actor),
+        (When::Always, Self::on_deploy_step),
+        (When::Always, Self::on_unread),
+        (When::Always, Self::on_newcomer),
+        (When::Always, Self::on_members),
+        // What is going on.
+        (When::ActionIsUnderWay, Self::on_actor),
+        (When::ActionEndedPlainly, Self::on_actor),
+        (When::Always, Self::on_rebalance),
+        // What the run has shown.
+        (When::Always, Self::on_damage),
+        (When::Always, Self::on_records),
+        (When::Always, Self::on_back_pressure),
+        (When::Always, Self::on_second_group),
+        (When::Always, Self::on_poll_timeouts),
+        (When::Always, Self::on_stopped_producers),
+        (When::Always, Self::on_deploy),
+        (When::ConsumersAreIdle, Self::on_hot_key),
+        (When::Always, Self::on_idle),
+        (When::Always, Self::on_outcome),
+        (When::Always, Self::on_shares),
+        // How to read the picture.
+        (When::Always, Self::on_reading),
+    ];
+
+    /// Those that a picture with a story of its own shows, too.
+    const NOTES_ON_ACTIONS: [Rule<'a>; 5] = [
+        (When::ActionIsNew, Self::on_action),
+        (When::ActionIsHeldUp, Self::on_actor),
+        (When::Always, Self::on_deploy_step),
+        (When::ActionIsUnderWay, Self::on_actor),
+        (When::ActionEndedPlainly, Self::on_actor),
+    ];
+
+    pub(super) fn most_urgent_note(&self) -> Option<Note> {
+        self.first_note(&Self::NOTES_BY_PRIORITY)
+    }
+
+    pub(super) fn note_on_actions(&self) -> Option<Note> {
+        self.first_note(&Self::NOTES_ON_ACTIONS)
+    }
+
+    pub(super) fn note_on_new_action(&self) -> Option<Note> {
+        self.first_note(&[(When::ActionIsNew, Self::on_action)])
+    }
+
+    fn first_note(&self, rules: &[Rule<'a>]) -> Option<Note> {
+        rules.iter().filter(|(when, _)| self.is_time(*when)).find_map(|(_, note)| note(self))
+    }
+
+    fn is_time(&self, when: When) -> bool {
+        let world = self.world;
+        match when {
+            When::Always => true,
+            When::ActionIsNew => self.at < world.observer.last_action + ACTION_IS_NEWS,
+            When::LossIsNew => self.is_news(Invariant::Acked) || self.is_news(Invariant::StoredOnce),
+            When::SkipOrRepeatIsNew => {
+                let is_new = self.is_news(Invariant::Processed) || self.is_news(Invariant::ProcessedOnce);
+                is_new && !self.is_time(When::LossIsNew)
+            }
+            When::PartitionHasNoLeader => self.rows.iter().any(|(id, _)| world.cluster().leader(*id).is_none()),
+            When::ActionIsHeldUp => self.is_action_held_up(),
+            When::ActionIsUnderWay => self.is_action_after_deploy() && self.is_action_under_way(),
+            When::ActionEndedPlainly => self.is_action_after_deploy() && self.is_result_new() && !self.has_finding(),
+            When::ConsumersAreIdle => world.idle_consumers().next().is_some(),
+        }
+    }
+
+    fn is_news(&self, check: Invariant) -> bool {
+        let verdict = self.world.observer.invariants.broken.verdict(check);
+        matches!(verdict, Verdict::Broken(at, _) if self.at < at + VIOLATION_IS_NEWS)
+    }
+
+    fn is_action_held_up(&self) -> bool {
+        let Some(who) = self.actor() else { return false };
+        let silent = self.silent_member();
+        if silent.is_some_and(|member| member.who == Some(who.id)) {
+            return true;
+        }
+        let waits_for_session = who.up() && who.claims.is_empty() && silent.is_some();
+        // An eager stop, and a hand-over to this consumer, are told from the side of the unread partitions.
+        let is_about_partitions = who.up() && (self.world.settings().eager() || self.heir == Some(who.id));
+        let is_any_unread = self.rows.iter().any(|(_, part)| self.is_unread(*part));
+        let waits_for_moves = !is_about_partitions && self.is_actions_rebalance() && is_any_unread;
+        (waits_for_session || waits_for_moves) && !self.world.rollout.is_under_way()
+    }
+
+    fn is_action_under_way(&self) -> bool {
+        let Some(who) = self.actor() else { return false };
+        self.is_actions_rebalance() || who.process.closing || self.world.system.start_time(who.id).is_some()
+    }
+
+    /// Poll timeouts cause rebalances, too.
+    fn is_actions_rebalance(&self) -> bool {
+        self.is_rebalancing() && self.world.observer.poll_timeouts == 0
+    }
+
+    fn is_action_after_deploy(&self) -> bool {
+        self.world.rollout.ended.is_none_or(|ended| ended < self.world.observer.last_action)
+    }
+
+    fn is_result_new(&self) -> bool {
+        let last_phase = self.actor().and_then(|who| self.world.history_of(who).phases.last());
+        last_phase.is_some_and(|(since, _)| self.at < self.world.observer.quiet_since().max(*since) + MOVE_IS_NEWS)
+    }
+
+    /// Whether the run has more to tell than that an action has ended.
+    fn has_finding(&self) -> bool {
+        let world = self.world;
+        let have_producers_stopped = (world.observer.last_action..=self.at).contains(&world.system.producers.until);
+        have_producers_stopped
+            || world.idle_consumers().next().is_some()
+            || world.observer.poll_timeouts > 0
+            || world.restart_outcome().is_some()
+            || WITH_OWN_RESULT.iter().any(|part| self.shows(*part))
+    }
+}

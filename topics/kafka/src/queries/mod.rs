@@ -1,0 +1,155 @@
+//! What the picture, the readouts and the buttons ask of a run. Nothing here changes it.
+
+pub mod buttons;
+pub mod idle;
+pub mod member_order;
+mod pauses;
+mod run_length;
+pub mod waits;
+
+use crate::names::Naming;
+use crate::observer::history::{ConsumerHistory, PartitionHistory};
+use crate::observer::messages::SentMessage;
+use crate::settings::{Acks, Settings};
+use crate::system::cluster::{Cluster, Partition};
+use crate::system::consumer::Consumer;
+use crate::system::coordinator::GroupOffset;
+use crate::system::second_group::Progress;
+use crate::types::{ConsumerId, Holder, PartId, Role};
+use crate::world::World;
+use sim::Micros;
+use std::ops::Deref;
+use std::rc::Rc;
+
+/// A partition, with what the coordinator and the observer know about it.
+#[derive(Clone, Copy, Debug)]
+pub struct PartitionView<'a> {
+    pub partition: &'a Partition,
+    pub history: &'a PartitionHistory,
+    pub offset: &'a GroupOffset,
+}
+
+impl Deref for PartitionView<'_> {
+    type Target = Partition;
+
+    fn deref(&self) -> &Partition {
+        self.partition
+    }
+}
+
+impl PartitionView<'_> {
+    pub fn holder(self) -> Holder {
+        self.history.holder()
+    }
+
+    /// Whether the consumer `who` reads the partition.
+    pub fn is_of(self, who: ConsumerId) -> bool {
+        self.holder() == Holder::Reads(who)
+    }
+
+    /// The committed offset, or a lower one if the log was truncated below it.
+    pub fn done_to(self) -> u64 {
+        self.offset.done_to(self.partition)
+    }
+
+    /// The number of records that the group has not committed.
+    pub fn lag(self) -> u64 {
+        self.offset.lag(self.partition)
+    }
+}
+
+impl World {
+    pub fn settings(&self) -> &Settings {
+        &self.system.settings
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        &self.system.cluster
+    }
+
+    pub fn naming(&self) -> Naming<'_> {
+        Naming::new(&self.setup, &self.system)
+    }
+
+    pub fn consumers(&self) -> &[Rc<Consumer>] {
+        &self.system.consumers
+    }
+
+    pub fn consumer(&self, who: ConsumerId) -> Option<&Consumer> {
+        self.system.consumer(who)
+    }
+
+    pub fn history_of(&self, consumer: &Consumer) -> &ConsumerHistory {
+        &self.observer.consumers[usize::from(consumer.id)]
+    }
+
+    /// Whether a consumer is down because it has closed properly.
+    pub fn has_closed(&self, who: ConsumerId) -> bool {
+        self.observer.consumers.get(usize::from(who)).is_some_and(|it| it.has_closed)
+    }
+
+    pub fn part(&self, id: PartId) -> Option<PartitionView<'_>> {
+        Some(PartitionView {
+            partition: self.cluster().partitions.get(usize::from(id))?,
+            history: self.observer.partitions.get(usize::from(id))?,
+            offset: self.system.coordinator.offsets.of(id),
+        })
+    }
+
+    /// In the order of their creation.
+    pub fn partitions(&self) -> impl Iterator<Item = PartitionView<'_>> {
+        self.cluster().partition_ids().filter_map(|id| self.part(id))
+    }
+
+    /// The messages in flight at time `at`.
+    pub fn in_flight(&self, at: Micros) -> impl Iterator<Item = &SentMessage> {
+        self.observer.messages.iter().map(|message| &**message).filter(move |message| message.in_flight(at))
+    }
+
+    /// `None` until the second group has started.
+    pub fn second_progress(&self) -> Option<Progress> {
+        self.system.second_group.progress(self.cluster())
+    }
+
+    /// Whether a partition's leader answers producers with NOT_ENOUGH_REPLICAS.
+    pub fn refuses_writes(&self, id: PartId) -> bool {
+        let cluster = self.cluster();
+        self.settings().acks == Acks::All && cluster.leader(id).is_some() && cluster.partition(id).is_under_min_isr()
+    }
+
+    /// The offset of the record that a partition's reader processes now or next. Without a reader, it is the committed one.
+    pub fn read_head(&self, id: PartId) -> u64 {
+        let Some(part) = self.part(id) else { return 0 };
+        let claim = part.holder().owner().and_then(|who| self.consumer(who)?.claim(id));
+        claim.filter(|it| it.ready).map_or(part.done_to(), |it| it.done).min(part.end())
+    }
+
+    /// The number of records from a partition's read head to its end.
+    pub fn waiting_in(&self, id: PartId) -> u64 {
+        self.part(id).map_or(0, |part| part.end() - self.read_head(id))
+    }
+
+    /// The empty partitions to which no key goes. A pasted group has none, because its keys are unknown.
+    pub fn keyless(&self) -> Vec<PartId> {
+        if self.setup.is_pasted {
+            return Vec::new();
+        }
+        let is_empty = |id: &PartId| self.part(*id).is_some_and(|part| part.log.is_empty());
+        let mut keyless = Vec::new();
+        for topic in self.cluster().topics.iter().filter(|topic| topic.role == Role::Source && self.settings().keys > 0)
+        {
+            let mut empty: Vec<PartId> = topic.parts.iter().copied().filter(is_empty).collect();
+            for key in 1..=self.settings().keys {
+                if empty.is_empty() {
+                    break;
+                }
+                let home = topic.parts.get(self.settings().partition_for(key, topic.parts.len() as u32) as usize);
+                if let Some(place) = home.and_then(|home| empty.binary_search(home).ok()) {
+                    empty.remove(place);
+                }
+            }
+            keyless.extend(empty);
+        }
+        keyless
+    }
+}

@@ -1,0 +1,28 @@
+//! The pauses of all partitions. Readouts, captions and pictures all count here.
+
+use crate::observer::history::Pauses;
+use crate::world::World;
+use sim::Micros;
+
+impl World {
+    /// The pauses between two moments, of the partitions that the group should read.
+    pub fn pauses(&self, from: Micros, to: Micros) -> Pauses {
+        let read = self.partitions().filter(|part| self.cluster().is_read(part.partition));
+        read.flat_map(|part| part.history.each_pause(from, to)).fold(Pauses::default(), Pauses::with)
+    }
+
+    /// The longest time in which one partition had no leader. That is no pause, because the partition keeps its reader.
+    pub fn longest_leaderless(&self, at: Micros) -> Micros {
+        self.leaderless_times(at).max().unwrap_or(0)
+    }
+
+    /// The time without a leader, added up over all partitions.
+    pub fn leaderless(&self, at: Micros) -> Micros {
+        self.leaderless_times(at).sum()
+    }
+
+    fn leaderless_times(&self, at: Micros) -> impl Iterator<Item = Micros> {
+        let spans = self.partitions().flat_map(|part| part.history.leaderless.iter());
+        spans.map(move |(from, until)| (*until).min(at).saturating_sub(*from))
+    }
+}

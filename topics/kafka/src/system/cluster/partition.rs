@@ -1,0 +1,134 @@
+//! A partition with its log and its replicas.
+
+use crate::model::Tp;
+use crate::settings::OffsetReset;
+use crate::types::{BrokerId, Record, RecordId};
+use sim::cow_vec::CowVec;
+
+/// A partition. Only the leader's log is stored in full: each replica is a prefix of that log, possibly followed by
+/// divergent records.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Partition {
+    pub tp: Tp,
+    /// The partition's number in Kafka. Differs from `tp.index`, its index in the simulated topic, if a pasted group
+    /// lists only some of the topic's partitions.
+    pub number: u32,
+    /// The broker that leads the partition. `None`: the partition is offline, since no replica that may lead is alive.
+    pub leader: Option<BrokerId>,
+    /// The leader epoch, which every leader election raises.
+    pub leader_epoch: u32,
+    /// The end offset of the current leader's log at the moment of its election.
+    pub epoch_start: u64,
+    /// The brokers that have a replica. The first one is the preferred leader.
+    pub replicas: Vec<BrokerId>,
+    /// The brokers whose replicas are in sync (ISR).
+    pub isr: Vec<BrokerId>,
+    /// `min.insync.replicas`, limited to the number of replicas.
+    pub min_isr: usize,
+    /// Eligible leader replicas (KIP-966): replicas whose removal left the ISR below `min.insync.replicas`. They still
+    /// have every record below the high watermark.
+    pub elr: Vec<BrokerId>,
+    /// The broker that led the partition when the ISR became empty.
+    pub last_leader: Option<BrokerId>,
+    /// The end offset of each replica's log, in the order of `replicas`.
+    pub ends: Vec<u64>,
+    /// What the leader knows about each replica, in the order of `replicas`.
+    pub followers: Vec<Follower>,
+    /// The offset of the first record in `log`. Records from before the run are not kept.
+    pub base: u64,
+    /// The log of the current leader, or of the last one if there is none.
+    pub log: CowVec<Record>,
+    /// Consumers may read the records below this offset: all in-sync replicas have them.
+    pub high_watermark: u64,
+}
+
+/// The state of a follower replica: its progress as seen by the leader, and any divergent records.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Follower {
+    /// The offset of the replica's latest fetch. The replica has all records below it.
+    pub fetch_offset: u64,
+    /// Whether the leader's latest answer brought the replica to the end of the leader's log. The high watermark waits
+    /// for such a replica, even if the replica is not in the ISR yet.
+    pub caught_up: bool,
+    /// Whether the leader's next answer to the replica will have new records of this partition.
+    pub(super) is_queued: bool,
+    /// Records that this replica has but the leader lacks, starting at the replica's offset in `Partition::ends`. They
+    /// are truncated when the replica starts following a leader.
+    pub divergent: Vec<Record>,
+}
+
+impl Partition {
+    /// Creates an empty partition. The first replica of `isr` is the leader.
+    pub(super) fn empty(tp: Tp, replicas: Vec<BrokerId>, isr: Vec<BrokerId>, min_isr: usize, base: u64) -> Partition {
+        let follower =
+            |id: &BrokerId| Follower { fetch_offset: base, caught_up: isr.contains(id), ..Follower::default() };
+        Partition {
+            tp,
+            number: tp.index,
+            leader: isr.first().copied(),
+            leader_epoch: 0,
+            epoch_start: base,
+            followers: replicas.iter().map(follower).collect(),
+            isr,
+            min_isr: min_isr.min(replicas.len()),
+            elr: Vec::new(),
+            last_leader: None,
+            ends: vec![base; replicas.len()],
+            replicas,
+            base,
+            log: CowVec::default(),
+            high_watermark: base,
+        }
+    }
+
+    /// The log end offset: the offset that the next record gets.
+    pub fn end(&self) -> u64 {
+        self.base + self.log.len() as u64
+    }
+
+    /// The record at an offset.
+    pub fn record(&self, offset: u64) -> Option<Record> {
+        match offset.checked_sub(self.base) {
+            Some(place) => self.log.get(place as usize).copied(),
+            None => Some(Record::BEFORE_THE_RUN),
+        }
+    }
+
+    /// The broker's index in the partition's list of replicas; `None` if the broker has no replica.
+    pub fn replica(&self, broker: BrokerId) -> Option<usize> {
+        self.replicas.iter().position(|it| *it == broker)
+    }
+
+    pub fn follower(&self, broker: BrokerId) -> Option<&Follower> {
+        self.followers.get(self.replica(broker)?)
+    }
+
+    /// The records of the replica with this index.
+    pub fn stored_records(&self, index: usize) -> Vec<RecordId> {
+        let shared = self.log.iter().take(self.ends.get(index).map_or(0, |end| end.saturating_sub(self.base) as usize));
+        shared.chain(self.followers.get(index).into_iter().flat_map(|it| &it.divergent)).map(|it| it.id).collect()
+    }
+
+    /// The offset at which a group without a committed offset begins.
+    pub fn reset_offset(&self, reset: OffsetReset) -> u64 {
+        match reset {
+            OffsetReset::Earliest => self.base,
+            OffsetReset::Latest => self.high_watermark,
+        }
+    }
+
+    pub fn is_under_min_isr(&self) -> bool {
+        self.isr.len() < self.min_isr
+    }
+
+    /// The replicas for which the high watermark waits, besides the leader's own.
+    pub(super) fn awaited_followers(&self) -> impl Iterator<Item = &Follower> {
+        let others = self.replicas.iter().zip(&self.followers).filter(|(broker, _)| self.leader != Some(**broker));
+        others.filter(|(broker, follower)| follower.caught_up || self.isr.contains(broker)).map(|(_, it)| it)
+    }
+
+    /// Whether a record counts as replicated as soon as the leader has it.
+    pub fn is_leader_alone(&self) -> bool {
+        self.awaited_followers().next().is_none()
+    }
+}

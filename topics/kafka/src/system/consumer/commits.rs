@@ -1,0 +1,203 @@
+//! Offset commits on the consumer's side, and what the application does when one fails.
+
+use super::state::NO_EPOCH;
+use super::{Claim, Consumer, Step};
+use crate::group::types::{Error, OffsetCommit};
+use crate::settings::{Commit, OffsetReset, Settings};
+use crate::system::Context;
+use crate::system::coordinator::{CommitRequest, CoordinatorRequest};
+use crate::system::report::ConsumerReport;
+use crate::types::{PartId, Phase};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum CommitCall {
+    /// The application waits for the response, and gets an exception if the commit fails.
+    Sync,
+    Async,
+}
+
+/// What Kafka's Java client throws to the application.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Exception {
+    CommitFailed,
+    RebalanceInProgress,
+    InvalidProducerEpoch,
+    FencedInstanceId,
+    UnreleasedInstanceId,
+}
+
+impl Exception {
+    pub fn name(self) -> &'static str {
+        match self {
+            Exception::CommitFailed => "CommitFailedException",
+            Exception::RebalanceInProgress => "RebalanceInProgressException",
+            Exception::InvalidProducerEpoch => "InvalidProducerEpochException",
+            Exception::FencedInstanceId => "FencedInstanceIdException",
+            Exception::UnreleasedInstanceId => "UnreleasedInstanceIdException",
+        }
+    }
+}
+
+impl Consumer {
+    /// A worker thread commits after each batch, and whenever no fetched records remain.
+    pub(super) fn commit_from_worker(&mut self, cx: &mut Context) {
+        let uncommitted = self.process.uncommitted as usize;
+        let is_due = uncommitted >= cx.settings.max_poll_records || (self.unprocessed.is_empty() && uncommitted > 0);
+        if is_due && cx.settings.commit.follows_batch() && !cx.settings.processes_in_poll_loop() {
+            self.commit(CommitCall::Async, cx);
+        }
+    }
+
+    pub(super) fn commit_if_due(&mut self, cx: &mut Context) {
+        if !cx.settings.commit.has_timer() || !self.process.connected {
+            return;
+        }
+        if self.process.next_commit <= cx.now {
+            self.restart_commit_interval(cx);
+            self.commit(CommitCall::Async, cx);
+        }
+        self.schedule_auto_commit(cx);
+    }
+
+    /// Schedules a poll for the next automatic commit, in case no records arrive until then.
+    pub(super) fn schedule_auto_commit(&mut self, cx: &mut Context) {
+        let next = self.process.next_commit;
+        if cx.settings.commit.has_timer() && self.process.polls_to_commit_at.is_none_or(|scheduled| scheduled > next) {
+            self.process.polls_to_commit_at = Some(next);
+            self.schedule(next, Step::PollToCommit, cx);
+        }
+    }
+
+    pub(super) fn poll_to_commit(&mut self, cx: &mut Context) {
+        // An earlier timer may have replaced this one. It may also be overdue, if the consumer hung.
+        if self.process.polls_to_commit_at.take_if(|due| *due <= cx.now).is_none() {
+            return;
+        }
+        // These commits are made by another thread, so they do not wait for a poll.
+        if cx.settings.commits_record_in_hand() || cx.settings.commit == Commit::Periodic {
+            self.commit_if_due(cx);
+        }
+        self.poll(cx);
+    }
+
+    /// The client also restarts the interval whenever it has applied an assignment.
+    pub(super) fn restart_commit_interval(&mut self, cx: &Context) {
+        self.process.next_commit = cx.now + cx.settings.commit_interval.micros();
+    }
+
+    /// Why a classic consumer's commit would fail without a request. A transaction's producer sends it regardless.
+    pub(super) fn commit_obstacle(&self, settings: &Settings) -> Option<Exception> {
+        if settings.modern() || settings.commit == Commit::Transaction {
+            None
+        } else if self.process.awaits_join && matches!(self.phase, Phase::Joining | Phase::Syncing) {
+            Some(Exception::RebalanceInProgress)
+        } else if self.epoch < 0 || self.process.lost_membership {
+            Some(Exception::CommitFailed)
+        } else {
+            None
+        }
+    }
+
+    /// Commits the offsets that have changed.
+    pub(super) fn commit(&mut self, call: CommitCall, cx: &mut Context) {
+        if call == CommitCall::Sync && self.has_transaction_expired(cx.now) {
+            return self.commit_failed(Exception::InvalidProducerEpoch, cx);
+        }
+        if let Some(exception) = self.commit_obstacle(cx.settings) {
+            if call == CommitCall::Sync {
+                self.commit_failed(exception, cx);
+            }
+            return;
+        }
+        self.process.awaits_commit |= call == CommitCall::Sync;
+        if !self.process.connected {
+            // A synchronous commit is sent when the coordinator is found.
+            return;
+        }
+        self.process.uncommitted = 0;
+        let offsets = self.changed_offsets(cx);
+        if call == CommitCall::Sync || !offsets.is_empty() {
+            self.send_commit(offsets, cx);
+        }
+    }
+
+    fn changed_offsets(&self, cx: &Context) -> Vec<(PartId, u64)> {
+        // Automatic commits, and commits before a batch is processed, cover all polled records.
+        let covers_polled = matches!(cx.settings.commit, Commit::Auto | Commit::BeforeBatch);
+        let offset = |claim: &Claim| if covers_polled { claim.position } else { claim.done };
+        // With `earliest`, a missing offset has the same effect as offset 0, so that needs no commit.
+        let implied = if cx.settings.reset == OffsetReset::Earliest { Some(0) } else { None };
+        let has_changed = |claim: &&Claim| {
+            let stored = cx.offsets.of(claim.part);
+            claim.ready && (stored.committed.or(implied) != Some(offset(claim)) || stored.truncated_at.is_some())
+        };
+        self.claims.iter().filter(has_changed).map(|claim| (claim.part, offset(claim))).collect()
+    }
+
+    fn send_commit(&mut self, offsets: Vec<(PartId, u64)>, cx: &mut Context) {
+        let is_transactional = cx.settings.commit == Commit::Transaction;
+        let generation = if is_transactional && !cx.settings.modern() {
+            self.process.applied_generation
+        } else if !is_transactional && self.process.lost_membership {
+            NO_EPOCH
+        } else {
+            self.epoch
+        };
+        let sender = OffsetCommit {
+            member: self.member.clone().unwrap_or_default(),
+            instance: self.instance.clone(),
+            generation,
+            partitions: offsets.iter().map(|(part, _)| cx.cluster.partition(*part).tp).collect(),
+        };
+        self.send_request(CoordinatorRequest::Commit(CommitRequest { sender, offsets, is_transactional }), cx);
+    }
+
+    /// `is_outdated`: the commit was sent in an earlier generation.
+    pub(super) fn commit_answered(&mut self, error: Error, is_outdated: bool, cx: &mut Context) {
+        let has_waited = std::mem::take(&mut self.process.awaits_commit);
+        if error == Error::None {
+            self.report(ConsumerReport::CommitAccepted, cx);
+        } else {
+            self.report(ConsumerReport::CommitRefused(error), cx);
+        }
+        match error {
+            _ if is_outdated => {}
+            Error::UnknownMemberId | Error::IllegalGeneration | Error::StaleMemberEpoch | Error::FencedMemberEpoch => {
+                self.membership_rejected(error, cx);
+            }
+            Error::FencedInstanceId => return self.fenced(error, cx),
+            Error::RebalanceInProgress => self.process.must_join = !cx.settings.modern(),
+            _ => {}
+        }
+        if has_waited {
+            match error {
+                Error::None => {}
+                Error::RebalanceInProgress => self.commit_failed(Exception::RebalanceInProgress, cx),
+                _ => self.commit_failed(Exception::CommitFailed, cx),
+            }
+            self.process_next(cx);
+        }
+    }
+
+    /// The application catches the exception. Unless the batch's work is done for good, it seeks back to the batch.
+    fn commit_failed(&mut self, exception: Exception, cx: &mut Context) {
+        self.report(ConsumerReport::CommitThrew(exception), cx);
+        self.open_results.clear();
+        self.process.uncommitted = 0;
+        if cx.settings.commit != Commit::AfterBatch && cx.settings.processes_in_poll_loop() {
+            self.seek_back_to_batch();
+        }
+    }
+
+    fn seek_back_to_batch(&mut self) {
+        debug_assert!(self.busy.is_none(), "a thread that waits for a commit processes nothing");
+        self.unprocessed.clear();
+        self.process.fetcher.cancel_waiting();
+        for (part, start) in std::mem::take(&mut self.process.batch_starts) {
+            if let Some(claim) = self.claim_mut(part) {
+                claim.position = claim.position.min(start);
+                claim.done = claim.done.min(start);
+            }
+        }
+    }
+}

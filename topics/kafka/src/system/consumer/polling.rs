@@ -1,0 +1,136 @@
+//! The poll loop of a consumer, and its deadline.
+
+use super::commits::CommitCall;
+use super::{Consumer, Step};
+use crate::settings::{Commit, Settings};
+use crate::system::Context;
+use crate::system::owners::Change;
+use crate::system::report::ConsumerReport;
+use crate::types::Phase;
+
+impl Consumer {
+    /// Whether the consumer's polling thread is busy with something other than polling.
+    pub(super) fn is_poll_thread_busy(&self, settings: &Settings) -> bool {
+        let is_working = settings.processes_in_poll_loop() && self.busy.is_some();
+        is_working || self.process.revoking || self.process.awaits_commit
+    }
+
+    /// Polls now. If its polling thread is busy, the consumer polls as soon as the thread is free.
+    pub(super) fn poll_soon(&mut self, cx: &mut Context) {
+        let has_news = self.process.must_join
+            || self.process.new_assignment.is_some()
+            || self.process.unread_join.is_some()
+            || self.process.must_confirm;
+        if !self.up() {
+            // The group may still count on a dead owner.
+        } else if !self.is_poll_thread_busy(cx.settings) {
+            self.schedule(cx.now, Step::Poll, cx);
+        } else if has_news {
+            self.report(ConsumerReport::Late, cx);
+        }
+    }
+
+    pub(super) fn poll(&mut self, cx: &mut Context) {
+        // An earlier poll at this moment has found work.
+        if self.is_poll_thread_busy(cx.settings) {
+            return;
+        }
+        self.report(ConsumerReport::Polled, cx);
+        let bypasses_thread = std::mem::take(&mut self.process.may_bypass_thread)
+            && self.process.fetcher.has_records()
+            && !self.process.closing
+            && !self.process.lost_membership;
+        if std::mem::take(&mut self.process.must_confirm) && !self.process.lost_membership {
+            self.confirm_assignment(cx);
+        }
+        // In Kafka 4.3, every second poll of a backlog only empties the buffer. It restarts no timer, and starts neither
+        // an automatic commit nor a reconciliation.
+        if bypasses_thread {
+            self.poll_records(cx);
+            return self.poll_soon(cx);
+        }
+        self.last_poll = cx.now;
+        if self.process.lost_membership {
+            self.lose_all_partitions(cx);
+        }
+        if self.process.closing {
+            return self.begin_closing(cx);
+        }
+        // Assignments, revocations and joining come before fetching.
+        if !self.update_membership(cx) {
+            return;
+        }
+        self.commit_if_due(cx);
+        self.retry_transaction(cx);
+        self.poll_records(cx);
+        if cx.settings.modern() && cx.settings.processes_in_poll_loop() {
+            self.process.may_bypass_thread = !self.unprocessed.is_empty();
+        }
+    }
+
+    /// Hands the application its next batch. The next fetch is sent before the work begins.
+    fn poll_records(&mut self, cx: &mut Context) {
+        let is_paused = !cx.settings.processes_in_poll_loop() && self.unprocessed.len() >= cx.settings.pause_limit;
+        self.claims.iter_mut().for_each(|claim| claim.paused = is_paused);
+        if is_paused {
+            return;
+        }
+        let commits_first = cx.settings.commit == Commit::BeforeBatch;
+        if commits_first
+            && self.process.fetcher.has_records()
+            && let Some(exception) = self.commit_obstacle(cx.settings)
+        {
+            // The application would seek back after each poll, until its commit succeeds.
+            return self.report(ConsumerReport::CommitThrew(exception), cx);
+        }
+        let batch = self.take_batch(cx);
+        self.send_fetches(cx);
+        // The poll has found nothing.
+        let Some((first, last)) = batch.first().zip(batch.last()) else { return };
+        self.report(ConsumerReport::Batch { first: *first, end: last.offset + 1, records: batch.len() }, cx);
+        self.unprocessed.extend(&batch);
+        self.process.batch_polled = cx.now;
+        let partitions = batch.chunk_by(|one, next| one.part == next.part);
+        self.process.batch_starts = partitions.filter_map(<[_]>::first).map(|it| (it.part, it.offset)).collect();
+        if commits_first {
+            self.commit(CommitCall::Sync, cx);
+        }
+        self.process_next(cx);
+    }
+
+    /// If a consumer does not poll within `max.poll.interval.ms`, it leaves the group by itself.
+    pub(super) fn check_poll_interval(&mut self, cx: &mut Context) {
+        self.process.poll_check_scheduled = false;
+        // A consumer that waits for records or for its worker thread polls all the time.
+        let is_working = (cx.settings.processes_in_poll_loop() && self.busy.is_some()) || self.process.revoking;
+        if !is_working || !cx.settings.client.has_poll_limit() {
+            return;
+        }
+        if cx.now < self.last_poll + cx.settings.max_poll_interval.micros() {
+            return self.schedule_poll_check(cx);
+        }
+        // The heartbeat thread makes this check, and it does not run while a JoinGroup is pending.
+        if self.process.lost_membership || self.process.leaving || self.phase == Phase::Joining {
+            return;
+        }
+        self.process.lost_membership = true;
+        self.leads = false;
+        self.stop_heartbeats();
+        self.report(ConsumerReport::PollTimeout, cx);
+        self.leave_group(cx);
+        // The group can now reassign the consumer's partitions (for a static member, only once its session expires).
+        // The consumer notices the loss at its next poll.
+        let change = if self.instance.is_some() { Change::FallsSilent } else { Change::Revokes };
+        self.announce(change, self.all_claimed(), cx);
+    }
+
+    /// Schedules a check of `max.poll.interval.ms`, unless one is scheduled already. The client of KIP-848 has no such
+    /// timer: it checks when a heartbeat or the end of a batch wakes its background thread.
+    pub(super) fn schedule_poll_check(&mut self, cx: &mut Context) {
+        if !cx.settings.modern() && !self.process.poll_check_scheduled {
+            self.process.poll_check_scheduled = true;
+            let deadline = self.last_poll + cx.settings.max_poll_interval.micros();
+            self.schedule(cx.now.max(deadline), Step::CheckPollInterval, cx);
+        }
+    }
+}

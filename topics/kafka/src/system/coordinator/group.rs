@@ -1,0 +1,125 @@
+//! One interface for the state machines of both group protocols, which are in `crate::group`.
+
+use crate::group::types::*;
+use crate::group::{Classic, Modern};
+use sim::Micros;
+
+#[derive(Clone, Debug, Hash)]
+pub enum Group {
+    Classic(Classic),
+    Modern(Modern),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct GroupStatus {
+    pub state: GroupState,
+    /// The group's generation, or its epoch with KIP-848.
+    pub epoch: i32,
+}
+
+/// The states of both protocols.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GroupState {
+    Empty,
+    PreparingRebalance,
+    CompletingRebalance,
+    Assigning,
+    Reconciling,
+    Stable,
+    Dead,
+}
+
+impl GroupState {
+    pub fn name(self) -> &'static str {
+        match self {
+            GroupState::Empty => "Empty",
+            GroupState::PreparingRebalance => "PreparingRebalance",
+            GroupState::CompletingRebalance => "CompletingRebalance",
+            GroupState::Assigning => "Assigning",
+            GroupState::Reconciling => "Reconciling",
+            GroupState::Stable => "Stable",
+            GroupState::Dead => "Dead",
+        }
+    }
+
+    pub fn is_settled(self) -> bool {
+        matches!(self, GroupState::Stable | GroupState::Empty)
+    }
+}
+
+impl Group {
+    pub fn status(&self) -> GroupStatus {
+        match self {
+            Group::Classic(group) => {
+                let state = match group.state() {
+                    ClassicState::Empty => GroupState::Empty,
+                    ClassicState::PreparingRebalance => GroupState::PreparingRebalance,
+                    ClassicState::CompletingRebalance => GroupState::CompletingRebalance,
+                    ClassicState::Stable => GroupState::Stable,
+                    ClassicState::Dead => GroupState::Dead,
+                };
+                GroupStatus { state, epoch: group.generation() }
+            }
+            Group::Modern(group) => {
+                let state = match group.state() {
+                    ModernState::Empty => GroupState::Empty,
+                    ModernState::Assigning => GroupState::Assigning,
+                    ModernState::Reconciling => GroupState::Reconciling,
+                    ModernState::Stable => GroupState::Stable,
+                    ModernState::Dead => GroupState::Dead,
+                };
+                GroupStatus { state, epoch: group.epoch() }
+            }
+        }
+    }
+
+    pub fn has_member(&self, fits: &dyn Fn(&str) -> bool) -> bool {
+        match self {
+            Group::Classic(group) => group.members().any(|it| fits(it.member)),
+            Group::Modern(group) => group.members().any(|it| fits(it.member)),
+        }
+    }
+
+    /// When the next timer is due.
+    pub fn due(&self) -> Option<Micros> {
+        match self {
+            Group::Classic(group) => group.due(),
+            Group::Modern(group) => group.due(),
+        }
+    }
+
+    pub(super) fn handle(&mut self, at: Micros, from: Token, request: Request) -> Vec<Answer> {
+        match self {
+            Group::Classic(group) => group.handle(at, from, request),
+            Group::Modern(group) => group.handle(at, from, request),
+        }
+    }
+
+    pub(super) fn fire(&mut self, at: Micros) -> Option<Fired> {
+        match self {
+            Group::Classic(group) => group.fire(at),
+            Group::Modern(group) => group.fire(at),
+        }
+    }
+
+    pub(super) fn failover(&mut self, at: Micros) {
+        match self {
+            Group::Classic(group) => group.failover(at),
+            Group::Modern(group) => group.failover(at),
+        }
+    }
+
+    pub(in crate::system) fn rebase(&mut self, by: Micros) {
+        match self {
+            Group::Classic(group) => group.rebase(by),
+            Group::Modern(group) => group.rebase(by),
+        }
+    }
+
+    pub(in crate::system) fn set_assignments(&mut self, given: &[(Id, Partitions)]) {
+        match self {
+            Group::Classic(group) => group.set_assignments(given),
+            Group::Modern(group) => group.set_assignments(given),
+        }
+    }
+}

@@ -1,0 +1,18 @@
+//! Times, as all texts write them.
+
+use sim::{MS, Micros, SECOND, decimal};
+
+/// Microseconds as seconds with one decimal.
+pub fn secs(at: Micros) -> String {
+    format!("{} s", decimal::fixed(at as f64 / SECOND as f64, 1))
+}
+
+/// Whether a length of time is too short for seconds with one decimal.
+pub fn is_brief(time: Micros) -> bool {
+    (1..100 * MS).contains(&time)
+}
+
+/// A length of time: “1.9 s”, or “8 ms”.
+pub fn length(time: Micros) -> String {
+    if is_brief(time) { format!("{} ms", decimal::fixed(time as f64 / MS as f64, 0)) } else { secs(time) }
+}
