@@ -310,7 +310,7 @@ impl World {
             return Err(format!("{rate} records per second are too many: write {MAX_RATE} at most"));
         }
         if self.system.producers.rate == 0 && rate > 0 {
-            self.observer.journal.producers_resumed = self.now;
+            self.observe().record_resumed_traffic();
         }
         self.tell(Message::Producers(ProducerMessage::SetRate(rate)));
         let text = match self.system.producers.until.saturating_sub(self.now) / SECOND {

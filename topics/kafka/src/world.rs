@@ -106,6 +106,7 @@ impl Simulation for World {
         if self.awaits_compared_deploy() { all.max(self.now + SECOND) } else { all }
     }
 
+    #[expect(clippy::misnamed_getters, reason = "readers get the events with names, not those with ids")]
     fn events(&self) -> &[Event] {
         &self.observer.captions
     }

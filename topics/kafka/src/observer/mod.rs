@@ -164,6 +164,10 @@ impl<'a> Observation<'a> {
         self.on_group(GroupReport::Progress);
     }
 
+    pub fn record_resumed_traffic(&mut self) {
+        self.seen.journal.producers_resumed = self.at;
+    }
+
     pub fn sample_lag(&mut self, is_deploying: bool) {
         self.watch_recovery(is_deploying);
         let cluster = &self.system.cluster;

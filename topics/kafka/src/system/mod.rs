@@ -52,7 +52,7 @@ pub struct System {
 }
 
 /// What a client has while it handles a message. It may read the brokers' state, which stands for metadata requests
-/// and for the contents of fetch responses.
+/// and for the contents of fetch responses, and the committed offsets, to leave out commits that change nothing.
 pub struct Context<'a> {
     pub now: Micros,
     pub settings: &'a Settings,

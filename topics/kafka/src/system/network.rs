@@ -74,7 +74,7 @@ pub struct Network {
     pub queue: Queue<Message>,
     /// The effects of the latest handler, in order.
     outbox: Vec<Effect>,
-    /// Whether that handler has called `tell`.
+    /// Whether that handler has called `tell`. Until then, its messages can skip the outbox and keep their order.
     has_told: bool,
     /// The remaining effects of earlier handlers, with the next one last.
     pending: Vec<Effect>,
