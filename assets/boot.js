@@ -16,9 +16,22 @@
   }
   if (!location.search && lostQuery()) history.replaceState(history.state, "", lostQuery() + location.hash);
 
-  // The page around an embedded figure shows the figure as soon as this message arrives.
+  // The page around an embedded figure keeps its poster until the figure has painted and has its final height. A page
+  // without a picture, such as an error message, gets longer to show one.
+  var FRAMES_WITH_PICTURE = 2, FRAMES_WITHOUT = 30;
+  /** @param {number} lastHeight @param {number} frames For how long the page has had that height. */
+  function reportPainting(lastHeight, frames) {
+    var content = document.querySelector("main:not(.opening)") || document.querySelector(".note, .loading-problem, .crash");
+    var height = content ? content.clientHeight : 0;
+    if (frames < (document.querySelector("canvas[width]") ? FRAMES_WITH_PICTURE : FRAMES_WITHOUT)) {
+      requestAnimationFrame(function () { reportPainting(height, height && height === lastHeight ? frames + 1 : 0); });
+    } else {
+      window.parent.postMessage({ movingParts: 1, event: "painted" }, "*");
+    }
+  }
   if (window.parent !== window && /[?&]embed\b/.test(location.search)) {
-    window.parent.postMessage({ movingParts: 1, event: "loading" }, "*");
+    window.parent.postMessage({ movingParts: 1, event: "loading", detail: "painted" }, "*");
+    reportPainting(0, 0);
   }
 
   /** @param {string} name */

@@ -9,42 +9,61 @@ import { themeAround, watchTheme } from "./page-theme.js";
 
   const TEXTS = /** @type {const} */ ([
     "explainer", "params", "lesson", "steps", "show", "controls", "theme", "accent", "loading", "width", "height", "src", "label",
+    "poster", "heights",
   ]);
   // A lesson of the author's own: the address of its Markdown file, or a child element that holds the Markdown.
   const LESSON_SRC = "lesson-src";
   const INLINE_LESSON = 'script[type="text/markdown"]';
   // The page refuses a lesson of more than 32,000 bytes. This only keeps much larger files out of its address.
   const MOST_LESSON_LETTERS = 40000;
-  // With any of these attributes, the figure shows another run than our poster, perhaps with the opposite result.
-  const RUN_ATTRIBUTES = ["params", "lesson", "steps", "step", LESSON_SRC];
+  // With any of these attributes, the figure shows another run than our default poster, perhaps with the opposite result.
+  const RUN_ATTRIBUTES = ["params", "lesson", "steps", "step", "src", LESSON_SRC];
   const FLAGS = /** @type {const} */ (["autoplay", "loop"]);
   const EVENTS = ["ready", "stepchange", "statechange", "checkbroken"];
   // When one of these attributes changes, the figure continues. After a change of any other, it is opened again.
-  const LIVE = ["theme", "accent", "step", "width", "height", "loading", "label"];
+  const LIVE = ["theme", "accent", "step", "width", "height", "loading", "label", "poster", "heights"];
   const here = document.currentScript;
   const base = () => {
     const script = [here, document.querySelector('script[src*="embed.js"]')].find((it) => it?.hasAttribute("src"));
     return new URL(".", script instanceof HTMLScriptElement ? script.src : location.href);
   };
 
-  // The height is reserved before the figure is loaded. Otherwise, links to sections below the figure would scroll to
-  // the wrong place.
   const style = [
-    ":host{display:block;position:relative;contain:content;min-height:700px}",
-    ":host([explainer=capacity]),:host([show*=text]),:host([controls*=text]){min-height:1240px}",
-    ':host([lesson]),:host([lesson-src]),:host([params*="lesson="]){min-height:840px}',
-    ':host([params*="figure="]),:host([params*="figure."]){min-height:600px}',
+    ":host{display:block;position:relative;contain:content}",
     ':host([params*="figure="]:not([height])){margin-block:1em}',
     ":host([hidden]){display:none}",
-    "iframe,button{border:0;width:100%;display:block;background:none;padding:0;cursor:pointer}",
-    "iframe{height:100%;min-height:inherit}",
-    "button.words{min-height:inherit;height:100%;padding:24px;border:1px solid #8884;border-radius:10px;font:inherit;color:inherit}",
-    "img{width:100%;height:auto;display:block}",
-    "a,p{font:16px sans-serif;color:inherit;display:block;padding:12px}",
+    "iframe,button,img{border:0;width:100%;height:100%;display:block;background:none;padding:0;object-fit:contain;object-position:top}",
+    "button{cursor:pointer}",
+    "button:not(:has(img)){padding:24px;border:1px solid #8884;border-radius:10px;font:inherit;color:inherit}",
+    "iframe:not(.ready){position:absolute;top:0;opacity:0}",
+    "a,p{font:16px sans-serif;padding:12px}",
+    "a{position:absolute;top:0;background:Canvas}",
     "span,i{position:absolute;bottom:0}",
     "i{width:1px;height:1px}",
-    "@media print{iframe:not(.ready){display:none}}",
   ].join("");
+
+  // Typical `heights` by kind of figure or by explainer, for code that is not from the editor.
+  /** @type {Record<string, string>} */
+  const HEIGHTS = {
+    figure: "390:675 560:620",
+    lesson: "390:860",
+    run: "500:430 935:660",
+    cache: "500:470 935:690",
+    kafka: "500:540 935:810",
+    latency: "390:1900 900:1090",
+    capacity: "560:1800 900:1090",
+  };
+
+  /**
+   * Interpolates between the two nearest widths.
+   * @param {string} heights Such as `360:610 720:540`. @param {number} width
+   */
+  const heightAt = (heights, width) => {
+    const sizes = heights.trim().split(/\s+/).map((size) => size.split(":").map(Number));
+    const [narrow, narrowHeight] = sizes.findLast(([known]) => known <= width) ?? sizes[0];
+    const [wide, wideHeight] = sizes.find(([known]) => known > width) ?? sizes[0];
+    return wide > narrow ? narrowHeight + (wideHeight - narrowHeight) * (width - narrow) / (wide - narrow) : narrowHeight;
+  };
 
   // Slides of reveal.js and Slidev.
   const SLIDE = ".reveal, .slidev-page";
@@ -70,8 +89,12 @@ import { themeAround, watchTheme } from "./page-theme.js";
     /** @type {HTMLIFrameElement | null} */
     #frame = null;
     #shadow = this.attachShadow({ mode: "open" });
-    // The figure can be seen and takes commands.
-    #shown = false;
+    // The figure takes commands.
+    #isReady = false;
+    // The figure says when it has painted. Those of releases before 1.3, which `src` may name, do not.
+    #reportsPainting = false;
+    // The height that the figure has reported. It counts once the figure has replaced its poster.
+    #contentHeight = 0;
     /** @type {Map<number, (state: unknown) => void>} */
     #stateRequests = new Map();
     #number = 0;
@@ -96,7 +119,12 @@ import { themeAround, watchTheme } from "./page-theme.js";
 
     constructor() {
       super();
-      watchTheme(this.#colourProbe, () => this.isConnected && this.adapt());
+      watchTheme(this.#colourProbe, () => {
+        if (!this.isConnected) return;
+        this.adapt();
+        // A hidden element had no width.
+        this.#size();
+      });
     }
 
     connectedCallback() {
@@ -122,7 +150,8 @@ import { themeAround, watchTheme } from "./page-theme.js";
     attributeChangedCallback(name, before, after) {
       if (before === after || !this.isConnected || !all.has(this)) return;
       if (name === "width") this.style.removeProperty("max-width");
-      if (name === "width" || name === "height") this.#size();
+      if (name === "poster" && this.#shadow.querySelector("button")) this.#showPoster();
+      this.#size();
       if (!LIVE.includes(name)) {
         clearTimeout(this.#reopening);
         // Several attributes often change together, so the figure is opened again only once.
@@ -138,8 +167,11 @@ import { themeAround, watchTheme } from "./page-theme.js";
     /** Gives the figure the theme of the page around it, unless the `theme` attribute names one. */
     adapt(again = false) {
       const theme = ["light", "dark"].includes(this.theme) ? this.theme : themeAround(this);
-      const poster = this.#shadow.querySelector("img");
-      if (poster) poster.src = new URL(`posters/${encodeURIComponent(this.explainer)}-${theme}.svg`, base()).href;
+      const image = this.#shadow.querySelector("img");
+      // The fragment selects the theme in a poster from the editor.
+      const poster = this.poster ? `${this.poster.split("#")[0]}#${theme}`
+        : new URL(`posters/${encodeURIComponent(this.explainer)}-${theme}.svg`, base()).href;
+      if (image && image.getAttribute("src") !== poster) image.src = poster;
       if (this.#frame) this.#frame.style.colorScheme = theme;
       if (this.#frame && (again || this.#theme !== theme)) this.#ask("look", { theme, accent: this.accent });
       this.#theme = theme;
@@ -149,8 +181,9 @@ import { themeAround, watchTheme } from "./page-theme.js";
       this.#frame = null;
       this.#ownLesson = "";
       this.#lessonRequest = null;
-      this.#shown = false;
+      this.#isReady = false;
       this.#alive = false;
+      this.#contentHeight = 0;
       this.#waiting = [];
       this.#lastStep = null;
       for (const [, done] of this.#stateRequests) done(null);
@@ -172,26 +205,22 @@ import { themeAround, watchTheme } from "./page-theme.js";
       }
       this.#shadow.append(this.#colourProbe);
       this.#size();
-      if (this.explainer && !this.src) this.#poster();
+      this.#showPoster();
       if (this.loading === "eager" || !near) this.load();
       else if (this.loading !== "click") near.observe(this);
     }
 
-    #poster() {
+    #showPoster() {
       const button = document.createElement("button");
-      button.type = "button";
-      button.setAttribute("aria-label", `Show the figure: ${this.#name()}`);
-      if (RUN_ATTRIBUTES.some((name) => this.getAttribute(name)) || this.querySelector(INLINE_LESSON)) {
-        button.className = "words";
-        button.textContent = this.loading === "click" ? `Show the figure: ${this.#name()}` : this.#name();
-      } else {
-        const image = document.createElement("img");
-        image.alt = "";
-        image.onerror = () => image.remove();
-        button.append(image);
-      }
+      const label = `Show the figure: ${this.#name()}`;
+      const showWords = () => { button.textContent = this.loading === "click" ? label : this.#name(); };
+      button.setAttribute("aria-label", label);
+      const isDefaultRun = this.explainer && !RUN_ATTRIBUTES.some((name) => this.getAttribute(name)) && !this.querySelector(INLINE_LESSON);
+      if (this.poster || isDefaultRun) button.append(Object.assign(new Image(), { alt: "", onerror: showWords }));
+      else showWords();
       button.onclick = () => this.load();
-      this.#shadow.append(button);
+      this.#shadow.querySelector("button")?.remove();
+      this.#shadow.prepend(button);
       this.adapt();
     }
 
@@ -203,11 +232,21 @@ import { themeAround, watchTheme } from "./page-theme.js";
 
     #size() {
       if (parseFloat(this.width) > 0) this.style.maxWidth = `${parseFloat(this.width)}px`;
+      // A message in place of the figure needs no more than its own height.
+      if (this.#shadow.querySelector("p")) return;
       const fixed = parseFloat(this.height);
-      if (fixed > 0) {
-        this.style.height = `${fixed}px`;
-        this.style.minHeight = "0";
-      } else if (!this.#shown) this.style.removeProperty("height");
+      const reported = this.#frame?.className && this.#contentHeight;
+      const height = fixed > 0 ? fixed : reported || this.#expectedHeight();
+      Object.assign(this.style, { height: `${Math.ceil(height)}px`, minHeight: 0 });
+    }
+
+    #expectedHeight() {
+      const { params, explainer, clientWidth } = this;
+      let kind = explainer;
+      if (/\bfigure[.=]/.test(params)) kind = "figure";
+      if (this.lesson || this.lessonSrc || params.includes("lesson=")) kind = "lesson";
+      const estimate = Object.hasOwn(HEIGHTS, kind) ? HEIGHTS[kind] : HEIGHTS.run;
+      return heightAt(this.heights, clientWidth) || heightAt(estimate, clientWidth);
     }
 
     #address() {
@@ -282,7 +321,7 @@ import { themeAround, watchTheme } from "./page-theme.js";
       line.textContent = text;
       for (const poster of this.#shadow.querySelectorAll("button")) poster.remove();
       this.#shadow.append(line);
-      this.style.minHeight = "0";
+      this.style.height = "";
       for (const [, done] of this.#stateRequests) done(null);
     }
 
@@ -293,14 +332,12 @@ import { themeAround, watchTheme } from "./page-theme.js";
       frame.src = this.#address();
       // `boot.js` takes the query from the name if a redirect has dropped it.
       frame.name = new URL(frame.src).search;
-      frame.style.position = "absolute";
-      frame.style.opacity = "0";
-      // A page that cannot start sends a message and shows the reason, so the reader sees it. A page without any
-      // message was blocked by a policy of one of the two sites.
+      // A page without any message was blocked by a policy of one of the two sites. Any other shows its progress, or why
+      // it cannot start, unless the author's poster is the better thing to look at meanwhile.
       frame.onload = () => setTimeout(() => {
-        if (this.#frame !== frame || this.#shown) return;
-        if (this.#alive) this.#show();
-        else this.#refused();
+        if (this.#frame !== frame || this.#isReady) return;
+        if (!this.#alive) this.#refused();
+        else if (!this.poster || !this.#reportsPainting) this.#show();
       }, 5000);
       this.#frame = frame;
       // After Esc, the keyboard focus is here, so Tab continues behind the figure.
@@ -313,9 +350,8 @@ import { themeAround, watchTheme } from "./page-theme.js";
     #show() {
       if (!this.#frame) return;
       for (const other of this.#shadow.querySelectorAll("button, a")) other.remove();
-      this.#frame.removeAttribute("style");
-      this.#frame.style.colorScheme = this.#theme;
       this.#frame.className = "ready";
+      this.#size();
     }
 
     #refused() {
@@ -349,13 +385,12 @@ import { themeAround, watchTheme } from "./page-theme.js";
         this.#stateRequests.delete(number);
         return;
       }
-      if (event === "height") {
-        if (!(parseFloat(this.height) > 0) && typeof detail === "number" && detail > 0 && detail < 20000) {
-          this.style.height = `${Math.ceil(detail)}px`;
-          this.style.minHeight = "0";
-        }
-        return;
+      if (event === "height" && typeof detail === "number" && detail > 0 && detail < 20000) {
+        this.#contentHeight = detail;
+        this.#size();
       }
+      if (event === "loading") this.#reportsPainting = detail === "painted";
+      if (event === (this.#reportsPainting ? "painted" : "ready")) this.#show();
       // After a click into a figure on a slide, the focus returns to the page, so that the keys of slides still work.
       if (event === "release" || (event === "click" && (this.#driven || this.closest(SLIDE)))) {
         this.#frame?.blur();
@@ -370,16 +405,15 @@ import { themeAround, watchTheme } from "./page-theme.js";
         return;
       }
       // The figure has reloaded itself, with the theme of its address and without the messages that it has not answered.
-      if (this.#shown && event === "loading") {
-        this.#shown = false;
+      if (this.#isReady && event === "loading") {
+        this.#isReady = false;
         this.adapt(true);
         if (this.#lastStep) this.#waiting.push(this.#lastStep);
         for (const number of this.#stateRequests.keys()) this.#ask("state", { number });
       }
       if (event === "stepchange") this.#lastStep = null;
-      if (!this.#shown && event === "ready") {
-        this.#shown = true;
-        this.#show();
+      if (!this.#isReady && event === "ready") {
+        this.#isReady = true;
         for (const message of this.#waiting.splice(0)) this.#send(message);
       }
       if (EVENTS.includes(event)) {
@@ -397,7 +431,7 @@ import { themeAround, watchTheme } from "./page-theme.js";
     #ask(call, more = {}) {
       const message = { call, ...more };
       if (call === "step") this.#lastStep = "to" in more && typeof more.to === "number" ? message : null;
-      if (this.#shown) this.#send(message);
+      if (this.#isReady) this.#send(message);
       else if (call !== "step" || this.#frame || this.#lessonRequest) this.#waiting.push(message);
     }
 

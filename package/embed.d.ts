@@ -48,6 +48,10 @@ export interface MovingPartsElement extends HTMLElement {
   /** The greatest width in pixels. */
   width: string;
   height: string;
+  /** The address of an image that is shown until the figure has painted. */
+  poster: string;
+  /** The height to reserve at some widths, in pixels, such as `360:610 720:540`. */
+  heights: string;
   src: string;
   label: string;
   autoplay: boolean;
@@ -63,7 +67,8 @@ export interface MovingPartsElement extends HTMLElement {
   addEventListener: Listen & HTMLElement["addEventListener"];
 }
 
-type TextAttribute = "explainer" | "params" | "lesson" | "steps" | "show" | "controls" | "theme" | "accent" | "loading" | "src" | "label";
+type TextAttribute = "explainer" | "params" | "lesson" | "steps" | "show" | "controls" | "theme" | "accent" | "loading" | "src" | "label"
+  | "poster" | "heights";
 
 /** The element's attributes in JSX. They use none of React's types, which a project may lack. */
 export interface MovingPartsAttributes extends Partial<Pick<MovingPartsElement, TextAttribute | "autoplay" | "loop">> {

@@ -37,3 +37,11 @@ interface SavedFigure {
   link: string;
   site: string;
 }
+
+/** A figure to measure or to draw at each of `widths`. `height` is its fixed height, or 0. */
+interface PosterRequest {
+  address: string;
+  title: string;
+  widths: number[];
+  height: number;
+}

@@ -5,8 +5,10 @@ interface MovingPartsLoading {
   failed(error: unknown): void;
   recover(): Promise<boolean>;
   beforeReload: object;
-  /** `start.js` adds this, so the single file lacks it. */
+  /** `start.js` adds these, so the single file lacks them. */
   figureFile?(figure: SavedFigure): Promise<string>;
+  figureHeights?(figure: PosterRequest): Promise<number[]>;
+  figurePoster?(figure: PosterRequest): Promise<string>;
 }
 
 declare global {

@@ -1,5 +1,6 @@
 //! Where links and figures go, and which form of them works there.
 
+use super::placeholder::Placeholder;
 use link::frame::Frame;
 use link::snippet::Figure;
 use sim::decimal::grouped;
@@ -39,10 +40,10 @@ impl Form {
     }
 
     /// What the author pastes. `file_stem` names the saved figure or picture, without its extension.
-    pub fn code(self, figure: &Figure, file_stem: &str) -> String {
+    pub fn code(self, figure: &Figure, placeholder: &Placeholder, file_stem: &str) -> String {
         match self {
-            Form::Element => figure.element(),
-            Form::Shortcode => shortcode(figure),
+            Form::Element => placeholder.element(figure),
+            Form::Shortcode => shortcode(figure, placeholder),
             Form::Iframe => figure.iframe(),
             // The file has its run and its options inside.
             Form::File => {
@@ -57,9 +58,9 @@ impl Form {
     }
 }
 
-fn shortcode(figure: &Figure) -> String {
+fn shortcode(figure: &Figure, placeholder: &Placeholder) -> String {
     let without_flags = Frame { autoplay: false, again: false, ..figure.frame.clone() };
-    let element = Figure { frame: &without_flags, ..*figure }.element();
+    let element = placeholder.element(&Figure { frame: &without_flags, ..*figure });
     let attributes = element.split_once("<moving-parts").and_then(|(_, rest)| rest.split('>').next());
     let mut attributes = attributes.unwrap_or_default().replace("&amp;", "&");
     // Hugo does not take parameters with and without a value in one call.
@@ -82,7 +83,7 @@ pub const DESTINATIONS: [Destination; 16] = [
     Destination {
         name: "A blog or web page",
         form: Form::Element,
-        advice: "Two lines for HTML, Markdown, MDX or JSX. Paste them where the figure belongs.",
+        advice: "Paste the two lines into HTML, Markdown, MDX or JSX.",
     },
     Destination {
         name: "A file, for any host or a disk",

@@ -7,6 +7,7 @@ pub mod draft;
 pub mod film;
 pub mod hosted;
 pub mod pasted_code;
+pub mod placeholder;
 pub mod png;
 pub mod tables;
 pub mod xml;

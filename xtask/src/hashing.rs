@@ -21,6 +21,7 @@ const NOT_IN_FIRST_LOAD: &[&str] = &[
     "licences.txt",
     "offline.js",
     "save-figure.js",
+    "poster.js",
     "plain.css",
     "icons/192.png",
     "search.txt",

@@ -1,5 +1,5 @@
-//! What the scripts around the program do for it: `boot.js` recovers from a deploy, and `save-figure.js` makes a file of
-//! a figure.
+//! What the scripts around the program do for it: `boot.js` recovers from a deploy, `save-figure.js` makes a file of a
+//! figure, and `poster.js` its poster.
 
 use super::browser::field;
 use super::owned::listen;
@@ -22,7 +22,8 @@ pub fn call(name: &str, argument: &JsValue) -> Option<JsValue> {
     function(name)?.call1(&JsValue::NULL, argument).ok()
 }
 
-async fn ask(name: &str, argument: &JsValue) -> Option<JsValue> {
+/// Like `call`, for a function that returns a promise.
+pub async fn ask(name: &str, argument: &JsValue) -> Option<JsValue> {
     JsFuture::from(call(name, argument)?.unchecked_into::<Promise>()).await.ok()
 }
 

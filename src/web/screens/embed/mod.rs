@@ -15,6 +15,7 @@ use crate::web::loading::topics;
 use crate::web::state::use_page;
 use crate::web::state::{PageContext, Place};
 use crate::web::tools::dialogs::LazyDialogs;
+use crate::web::tools::export;
 use crate::web::widgets::authorship::AuthorshipNotice;
 use crate::web::widgets::calculator::CalculatorEditor;
 use crate::web::widgets::card::RunCard;
@@ -273,6 +274,10 @@ fn handle_message(queue: &Rc<RequestQueue>, host: &Window, data: &JsValue) {
             _ => {}
         },
         "state" => host::send_state(host, data, state_detail(page)),
+        "pictures" => {
+            let host = host.clone();
+            spawn_local(async move { send_event(&host, "pictures", export::poster_pictures(page).await) });
+        }
         "look" => {
             host::take_look(data);
             page.pictures().refresh();

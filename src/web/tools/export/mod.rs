@@ -1,5 +1,6 @@
 //! Saves the current frame, a film or a table of results, or shows a QR code of the link. The code loads on first use.
 
+mod clipboard;
 mod fields;
 mod film;
 mod film_tab;
@@ -7,6 +8,7 @@ pub mod hidden_canvas;
 mod moment;
 mod panel;
 mod picture_tab;
+mod poster_pictures;
 mod range;
 mod readouts_tab;
 mod state;
@@ -17,6 +19,7 @@ use crate::web::state::PageContext;
 use leptos::prelude::*;
 use panel::Panel;
 use std::pin::Pin;
+use wasm_bindgen::JsValue;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -34,6 +37,7 @@ type ResultText = Pin<Box<dyn Future<Output = String>>>;
 struct ExportModule {
     panel: fn(Option<Tab>) -> AnyView,
     save_moment: fn(PageContext, String) -> ResultText,
+    poster_pictures: fn(PageContext) -> JsValue,
 }
 
 #[wasm_split(export, fallible)]
@@ -41,6 +45,7 @@ fn export_module() -> Result<ExportModule, SplitLoaderError> {
     Ok(ExportModule {
         panel: |first_tab| view! { <Panel first_tab /> }.into_any(),
         save_moment: |page, name| Box::pin(moment::save_moment(page, name)),
+        poster_pictures: poster_pictures::pictures,
     })
 }
 
@@ -50,6 +55,11 @@ pub async fn save_moment(page: PageContext, name: String) -> String {
         Ok(module) => (module.save_moment)(page, name).await,
         Err(_) => hosting::recover().await.into(),
     }
+}
+
+/// The page's pictures as SVG, for its poster; `null` if the code cannot be loaded.
+pub async fn poster_pictures(page: PageContext) -> JsValue {
+    export_module().await.map_or(JsValue::NULL, |module| (module.poster_pictures)(page))
 }
 
 #[component]

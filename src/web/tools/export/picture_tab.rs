@@ -1,5 +1,6 @@
-//! The tab that saves the current frame as PNG or SVG.
+//! The tab that saves the current frame as PNG or SVG, or copies it.
 
+use super::clipboard;
 use super::fields::{Checkbox, ColoursField, ListField};
 use super::moment;
 use super::state::{Choices, Export, Field, PictureSize, download_status, use_export};
@@ -39,6 +40,7 @@ pub fn PictureTab() -> impl IntoView {
         <div class="row">
             <button type="button" class="primary" on:click=move |_| save_png(export)>"Save PNG"</button>
             <button type="button" on:click=move |_| save_svg(export)>"Save SVG"</button>
+            <button type="button" on:click=move |_| copy_png(export)>"Copy the picture"</button>
         </div>
     }
 }
@@ -92,10 +94,27 @@ fn save_svg(export: Export) {
     export.save_text(".svg", "image/svg+xml", &draw::svg::sheet(&sheet, choices.theme, title));
 }
 
+fn draw_for_png(export: Export, choices: &Choices) -> Option<Sheet> {
+    let sheet = draw_as_chosen(export, choices)?;
+    Some(if choices.is_twice_as_sharp { moment::doubled(sheet) } else { sheet })
+}
+
+fn copy_png(export: Export) {
+    let choices = export.choices.get_untracked();
+    let Some(sheet) = draw_for_png(export, &choices) else { return };
+    let copying = clipboard::copy_png(async move { moment::png(&sheet, choices.theme).await });
+    spawn_local(async move {
+        export.say(if copying.await {
+            "The picture is copied."
+        } else {
+            "The browser did not allow copying. Save the picture instead."
+        });
+    });
+}
+
 fn save_png(export: Export) {
     let choices = export.choices.get_untracked();
-    let Some(sheet) = draw_as_chosen(export, &choices) else { return };
-    let sheet = if choices.is_twice_as_sharp { moment::doubled(sheet) } else { sheet };
+    let Some(sheet) = draw_for_png(export, &choices) else { return };
     let name = export.file_name(".png");
     // The file is saved even if the dialog closes meanwhile.
     spawn_local(async move {

@@ -76,6 +76,11 @@ pub fn state(page: &Page, css: &str) -> Result<Value> {
     page.eval(&format!("document.querySelector('{css}').state()"))
 }
 
+/// Waits until a figure on the screen has replaced its poster, and so has its own height.
+pub fn wait_painted(page: &Page, css: &str) -> Result<()> {
+    page.wait_until(&format!("document.querySelector('{css}').shadowRoot?.querySelector('iframe.ready')"))
+}
+
 /// Checks that all requests went to the figures' server or to the host page's server, and that there were no errors.
 pub fn assert_only(page: &Page, host: &Host) -> Result<()> {
     let foreign = page.foreign_requests()?;
@@ -113,7 +118,7 @@ fn a_page_with_a_strict_policy(page: &mut Page) -> Result<()> {
     );
     equal("playing", first["playing"].clone(), json!(false))?;
     // The figure reports its content height to the host page, which cannot measure it.
-    page.wait_until("document.querySelector('#a').offsetHeight > 400")?;
+    wait_painted(page, "#a")?;
     page.frame(Some("#a"))?;
     let inside = page.eval("document.querySelector('main').offsetHeight")?.as_f64().unwrap_or_default();
     page.frame(None)?;
@@ -246,6 +251,7 @@ fn messages_from_strangers_and_invalid_ones_change_nothing(page: &mut Page) -> R
         <iframe id=s srcdoc=\"<script>window.say = (to, what) => to.postMessage(what, '*')</script>\" title=s></iframe>";
     let host = Host::open(page, &html(SCRIPT, body))?;
     let before = state(page, "#a")?;
+    wait_painted(page, "#a")?;
     let inner = "document.querySelector('#a').shadowRoot.querySelector('iframe').contentWindow";
     page.run(&format!("const to = {inner};
         for (const call of ['play', 'seek', 'step', 'look']) document.querySelector('#s').contentWindow.say(to, {{ movingParts: 1, call, to: 3, theme: 'dark' }});
@@ -295,7 +301,7 @@ fn many_commands_are_painted_once_a_frame(page: &mut Page) -> Result<()> {
         page.frame(None)?;
         painted.context("the number of paintings is missing")
     };
-    page.wait_until("document.querySelector('#a').offsetHeight > 300")?;
+    wait_painted(page, "#a")?;
     let before = painted(page)?;
     page.run("document.querySelector('#a').seek(1.2)", &[])?;
     page.wait_until("document.querySelector('#a').state().then((it) => it.time === 1.2)")?;
@@ -444,6 +450,7 @@ fn the_code_from_share_works(page: &mut Page) -> Result<()> {
     page.wait_for(".to-editor")?;
     let link = page.eval("document.querySelector('.copy input').value")?;
     page.click(".to-editor")?;
+    figure_editor::go_back_to(page, "12.4")?;
     page.press(".editor-tabs", "More")?;
     page.press(".figure-editor", "Simulator")?;
     page.wait_text(".weight", " KB with gzip")?;
@@ -487,7 +494,7 @@ fn steps_are_chosen_in_share(page: &mut Page) -> Result<()> {
     );
     super::export::choose(page, "Last step", "4")?;
     super::export::choose(page, "First step", "2")?;
-    let element = page.eval(code)?.as_str().map(str::to_string).context("no code")?;
+    let element = figure_editor::code(page)?;
     ensure!(element.contains("steps=\"2-4\""), "{element}");
     let host = Host::open(page, &html("", &element))?;
     let shown = state(page, "moving-parts")?;

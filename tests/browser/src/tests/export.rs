@@ -15,6 +15,7 @@ crate::tests::tests![
     a_film_that_is_too_long_is_refused,
     a_range_is_typed,
     markdown_has_the_picture_of_this_moment,
+    a_picture_is_copied,
     a_video_plays,
     exported_figures_equal_those_on_the_page,
     a_csv_can_have_semicolons_and_decimal_commas,
@@ -278,7 +279,9 @@ fn markdown_has_the_picture_of_this_moment(page: &mut Page) -> Result<()> {
     page.open(RUN)?;
     page.wait_for(".stage canvas[width]")?;
     page.run(KEEP, &[])?;
-    figure_editor::open(page, "Code")?;
+    figure_editor::open(page, "Edit")?;
+    figure_editor::go_back_to(page, "12.4")?;
+    page.press(".editor-tabs", "Code")?;
     choose(page, "Where it goes", "A README")?;
     let code = "document.querySelector('textarea[aria-label=Code]').value";
     let said = page.eval(code)?;
@@ -291,6 +294,21 @@ fn markdown_has_the_picture_of_this_moment(page: &mut Page) -> Result<()> {
     page.wait_text(".editor-advice", "Save the picture beside your text")?;
     choose(page, "Picture", "the explainer’s card")?;
     page.wait_until(&format!("{code}.includes('/cards/quorum.png)](http')"))?;
+    page.assert_clean()
+}
+
+fn a_picture_is_copied(page: &mut Page) -> Result<()> {
+    open(page, RUN, "Picture")?;
+    // The system's clipboard is shared by all tests, and reading it needs a permission.
+    page.run(
+        "window.ClipboardItem = class { constructor(types) { this.types = types } };
+         const write = async ([item]) => { window.copiedBlob = await item.types['image/png'] };
+         Object.defineProperty(navigator, 'clipboard', { value: { write } });",
+        &[],
+    )?;
+    press(page, "Copy the picture")?;
+    page.wait_text("dialog", "The picture is copied")?;
+    equal("a PNG", page.eval("copiedBlob.type === 'image/png' && copiedBlob.size > 1000")?, json!(true))?;
     page.assert_clean()
 }
 

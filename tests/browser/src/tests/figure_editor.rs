@@ -10,6 +10,7 @@ crate::tests::tests![
     the_preview_follows_the_author,
     a_mistake_is_named_and_nothing_is_lost,
     the_draft_waits_while_the_author_sets_numbers,
+    it_opens_after_a_rebalance,
     a_sliders_range_is_typed,
     two_policies_are_compared_by_their_hit_ratio,
     the_code_names_the_authors_address,
@@ -32,7 +33,16 @@ pub fn open(page: &Page, pane: &str) -> Result<()> {
     page.press(".editor-tabs", pane)
 }
 
+/// Goes from the settled moment, at which the editor opens, back to the moment on the page.
+pub fn go_back_to(page: &Page, moment: &str) -> Result<()> {
+    page.wait_for(SHOWN_FRAME)?;
+    page.scroll_to(".editor-settled")?;
+    page.press(".editor-settled", moment)
+}
+
+/// The code, once the figure's heights have been measured.
 pub fn code(page: &Page) -> Result<String> {
+    page.wait_until("document.querySelector('textarea[aria-label=Code][aria-busy=false]')")?;
     value(page, "textarea[aria-label=Code]")
 }
 
@@ -92,6 +102,18 @@ fn the_draft_waits_while_the_author_sets_numbers(page: &mut Page) -> Result<()> 
         equal("caption", value(page, CAPTION)?.as_str(), start)?;
         equal("layout and controls", figure(code(page)?), before)?;
     }
+    page.assert_clean()
+}
+
+fn it_opens_after_a_rebalance(page: &mut Page) -> Result<()> {
+    const TO_COME: &str = "querySelector('.own-figure-final')?.textContent";
+    page.open("#/hash-ring?servers=3&keys=24&do=1s:add&t=1.1")?;
+    open(page, "Edit")?;
+    page.scroll_to(".editor-readouts")?;
+    page.press(".editor-readouts", "Keys moved in all")?;
+    wait_in_preview(page, &format!("{TO_COME} === ''"))?;
+    go_back_to(page, "1.1")?;
+    wait_in_preview(page, &format!("{TO_COME}.includes('in the end')"))?;
     page.assert_clean()
 }
 

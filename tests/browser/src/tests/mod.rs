@@ -36,6 +36,7 @@ mod pastes;
 mod pictures;
 mod places;
 mod played;
+mod poster;
 mod practice;
 mod questions;
 mod quorum;
@@ -149,6 +150,7 @@ pub fn all() -> impl Iterator<Item = Test> {
         lessons::tests,
         own_figure::tests,
         own_lessons::tests,
+        poster::tests,
         courses::tests,
         revise::tests,
         class::tests,

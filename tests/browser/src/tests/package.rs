@@ -8,6 +8,7 @@ use anyhow::{Context, Result, ensure};
 
 use super::Skipped;
 use super::embed::{Host, state};
+use super::poster::{assert_poster_gives_way, post_with, save_poster};
 use crate::npm;
 use crate::page::{Page, equal};
 use crate::version::files_in;
@@ -47,6 +48,12 @@ fn an_installed_package_shows_a_figure(page: &mut Page) -> Result<()> {
     some_figures_can_be_copied(page, &blog, |arguments| {
         run("npx", &[&["--offline", "--no-install", "moving-parts", "copy"], arguments].concat())
     })?;
+
+    let poster = save_poster(page, &format!("{}figures/", blog.server.url()))?;
+    fs::write(blog.folder.join(poster.name), poster.svg)?;
+    fs::write(blog.folder.join("poster.html"), post_with(&poster.code))?;
+    page.goto(&format!("{}poster.html", blog.server.url()))?;
+    assert_poster_gives_way(page)?;
 
     let mut serve = Command::new("node");
     serve.arg(blog.folder.join("node_modules/moving-parts/package/cli.mjs"));

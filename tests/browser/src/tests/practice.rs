@@ -94,6 +94,7 @@ fn an_exercise_in_another_page(page: &mut Page) -> Result<()> {
     );
     let host = Host::open(page, &html)?;
     ensure!(state(page, "moving-parts")?["link"].as_str().is_some_and(|link| link.ends_with("seed=2")));
+    super::embed::wait_painted(page, "moving-parts")?;
     page.wait_until("parseInt(document.querySelector('moving-parts').style.height) > 460")?;
     page.frame(Some("moving-parts"))?;
     page.click(FIELD)?;

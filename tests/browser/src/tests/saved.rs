@@ -31,7 +31,9 @@ fn save(page: &Page, fragment: &str, content: &str) -> Result<(String, String, S
 }
 
 fn a_saved_figure_plays_from_a_disk(page: &mut Page) -> Result<()> {
-    let (name, content, _) = save(page, "#/quorum?w=1&r=1&do=1ms:write(1,x);12ms:read(2,x)&t=5ms", "Simulator")?;
+    // The editor keeps the moment of an earlier figure.
+    let run = "#/quorum?w=1&r=1&do=1ms:write(1,x);12ms:read(2,x)&t=5ms&figure=moment";
+    let (name, content, _) = save(page, run, "Simulator")?;
     ensure!(content.len() < 1_100_000, "the file has {} bytes", content.len());
     ensure!(content.contains("plotters v"), "the notices of the libraries are missing");
     let file = setup::shared_with_browser(&name)?;

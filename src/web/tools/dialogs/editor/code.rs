@@ -1,6 +1,7 @@
 //! The pane “Code”: the figure's code and weight, and a field that reopens an earlier figure.
 
 use super::inputs::{Mistake, Row};
+use super::poster::PosterFolderField;
 use super::state::{Editor, use_editor};
 use super::upload::AddressField;
 use super::{figure_file, html_parser};
@@ -25,12 +26,14 @@ pub fn CodePane() -> impl IntoView {
     let on_choose = move |uses_card| _ = editor.uses_card.set(uses_card);
     let has_own_lesson =
         move || editor.form() == Form::Element && editor.embedded_lesson().is_some_and(|it| it.own.is_some());
+    let is_busy = move || editor.is_measuring().to_string();
     let has_card = move || editor.form() == Form::Markdown && editor.upload == Upload::Site;
     view! {
         <AddressField />
+        <PosterFolderField />
         <section>
             <h3>"Your code"</h3>
-            <CodeField label="Code" rows=7 code=move || editor.code() />
+            <CodeField label="Code" rows=7 code=move || editor.code() attr:aria-busy=is_busy />
             <Row title="Picture" attr:hidden=move || !has_card()>
                 <DropDown label="Picture" options chosen=move || editor.uses_card.get() on_choose />
             </Row>

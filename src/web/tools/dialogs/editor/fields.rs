@@ -164,6 +164,27 @@ fn Opening() -> impl IntoView {
                 />
                 <span aria-hidden="true" prop:textContent=label />
             </label>
+            <SettledNote />
         </section>
     }
+}
+
+/// Says that the editor has moved on from the moment on the page, and leads back to it.
+#[component]
+fn SettledNote() -> impl IntoView {
+    let editor = use_editor();
+    let source = editor.source.get_untracked();
+    let settled = source.settled?;
+    let on_page = source.run.at?;
+    let is_hidden = move || editor.draft.get().moment != settled || editor.draft.get().opens == Opens::Start;
+    let go_back = move |_| {
+        editor.edit(&|draft| draft.moment = on_page);
+        editor.focus_soon(editor.first_tab);
+    };
+    Some(view! {
+        <div class="editor-settled" hidden=is_hidden>
+            <p class="soft">"Moved on until your last action has had its effect."</p>
+            <button type="button" on:click=go_back>{format!("Back to {}", time::label(on_page, editor.page.pace()))}</button>
+        </div>
+    })
 }

@@ -11,6 +11,7 @@ mod html_parser;
 mod inputs;
 mod named_run;
 mod options;
+mod poster;
 mod preview;
 mod publishing;
 mod readouts;
@@ -55,6 +56,7 @@ fn LoadedEditor() -> impl IntoView {
     page.update(PageState::pause);
     let editor = Editor::new(page);
     provide_context(editor);
+    editor.follow_heights();
     view! {
         <Preview />
         <nav class="editor-tabs" aria-label="Editor">

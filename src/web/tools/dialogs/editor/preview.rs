@@ -66,9 +66,7 @@ fn ScaledFigure(column: State<u32>) -> impl IntoView {
     let address = debounced(move || {
         editor.page.track_theme();
         let frame = editor.frame();
-        let query = frame::write(&Frame { theme: frame.theme.or(Some(browser::theme())), ..frame });
-        [browser::page_address().trim_end_matches(|letter| letter != '/'), "app.html", &query, &editor.fragment()]
-            .concat()
+        editor.address_with(&Frame { theme: frame.theme.or(Some(browser::theme())), ..frame })
     });
     let room = NodeRef::<html::Div>::new();
     let room_size = State::new((0, 0));

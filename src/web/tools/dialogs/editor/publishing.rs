@@ -15,7 +15,7 @@ use leptos::task::spawn_local;
 use link::snippet::Figure;
 
 impl Editor {
-    fn title(self) -> String {
+    pub fn title(self) -> String {
         let caption = self.valid.get().caption();
         if self.content() == Content::Figure && !caption.is_empty() {
             return caption;
@@ -45,7 +45,7 @@ impl Editor {
         };
         match self.form() {
             Form::Markdown if self.uses_card.get() => figure.markdown(None),
-            form => form.code(&figure, &self.file_stem()),
+            form => form.code(&figure, &self.placeholder(), &self.file_stem()),
         }
     }
 
@@ -119,6 +119,7 @@ fn Results() -> impl IntoView {
     let editor = use_editor();
     let is_live = move || editor.form().is_live();
     let has_no_file = move || !is_live() || site::is_single_file();
+    let has_no_poster = move || !editor.can_have_poster();
     let is_saving_picture = State::new(false);
     let make_gif = move || {
         editor.export_tab.set(Tab::Film);
@@ -131,6 +132,7 @@ fn Results() -> impl IntoView {
     let copy = move || editor.copy(editor.code());
     view! {
         <div class="editor-results">
+            <ResultButton label="Save the poster" on_press=move || editor.save_poster() attr:hidden=has_no_poster />
             <ResultButton label="Save as a file" on_press=move || editor.save_figure() attr:hidden=has_no_file />
             <div class="contents" hidden=is_live>
                 <ResultButton label="Save the picture" on_press=move || _ = is_saving_picture.set(true) />

@@ -7,6 +7,7 @@ use crate::web::state::PageState;
 use explainer::figure::{self, Figure};
 use explainer::lesson::own;
 use link::Link;
+use sim::Micros;
 use std::collections::BTreeMap;
 
 /// What the editor keeps for the whole visit.
@@ -24,6 +25,8 @@ pub struct Source {
     pub run: Link,
     pub figure: Figure,
     pub lesson: Option<Link>,
+    /// When the actions so far have had their effect, if that is later than the moment on the page.
+    pub settled: Option<Micros>,
     is_own_lesson: bool,
     /// Each topic, step and reopened figure has a draft of its own, which outlasts changes of the settings.
     storage_key: String,
@@ -42,17 +45,20 @@ impl Source {
         };
         own::take_text(&mut run);
         let figure = Figure::of(&run).or(step.map(|(_, step)| Figure::of_step(step)));
+        // A step and an earlier figure have a moment that their author has chosen.
+        let settled = if figure.is_none() { Some(settled_moment(state)).filter(|at| *at > now) } else { None };
         let figure = figure.unwrap_or_else(|| explored_figure(state));
         let is_own_lesson = step.is_some_and(|(place, _)| place.lesson.own.is_some());
         let lesson =
             step.map(|(place, _)| link_for_students(place.lesson.link(if is_own_lesson { 0 } else { place.step })));
         let choices = Vec::from_iter(run.parts.iter().filter(|(key, _)| is_authors_key(key)));
         let storage_key = format!("moving-parts.figure.{}", sim::digest(&(&run.slug, &run.back, choices)));
-        Source { run, figure, lesson, is_own_lesson, storage_key }
+        Source { run, figure, lesson, settled, is_own_lesson, storage_key }
     }
 
     pub fn fresh_draft(&self) -> Draft {
         let mut draft = Draft::of(&self.run, &self.figure);
+        draft.moment = self.settled.unwrap_or(draft.moment);
         if self.is_own_lesson {
             draft.options.content = Content::Lesson;
         }
@@ -61,7 +67,8 @@ impl Source {
 
     /// The draft with which the editor opens.
     pub fn opening_draft(&self, drafts: &mut Drafts) -> Draft {
-        let pasted = drafts.pasted.take().map(|options| Draft { options, ..self.fresh_draft() });
+        let moment = self.run.at.unwrap_or(0);
+        let pasted = drafts.pasted.take().map(|options| Draft { options, moment, ..self.fresh_draft() });
         let mut draft = pasted.or_else(|| self.stored_draft(drafts)).unwrap_or_else(|| self.fresh_draft());
         if self.lesson.is_none() && draft.options.content == Content::Lesson {
             draft.options = Options::default();
@@ -91,6 +98,22 @@ impl Source {
         Store::Tab.set(&self.storage_key, &text);
         drafts.stored.insert(self.storage_key.clone(), text);
     }
+}
+
+/// The moment at which the actions up to now have had their whole effect. Before it, as in the middle of a rebalance,
+/// the numbers in a picture are not the result.
+fn settled_moment(state: &PageState) -> Micros {
+    let now = state.runs.now();
+    let mut link = state.link();
+    let Some(next_action) = link.actions.iter().map(|(at, _)| *at).find(|at| *at > now) else {
+        return if link.actions.is_empty() { now } else { state.run().settled_at().min(state.runs.end()) };
+    };
+    link.actions.retain(|(at, _)| *at <= now);
+    if link.actions.is_empty() {
+        return now;
+    }
+    let settled = (state.entry.open)(&link).0.settled_at();
+    if settled < next_action { settled } else { state.run().settled_at().min(state.runs.end()) }
 }
 
 fn explored_figure(state: &PageState) -> Figure {

@@ -1,5 +1,6 @@
 //! The editor's signals, and what follows from the draft: its mistakes, its link and its run.
 
+use super::poster::Poster;
 use super::source::{Drafts, Source};
 use super::upload;
 use crate::export::destinations::{DESTINATIONS, Destination, Form};
@@ -49,6 +50,7 @@ pub struct Editor {
     pub upload: Upload,
     /// The address of the upload, as it was typed.
     pub address: State<String>,
+    pub poster: Poster,
     pub pane: State<Pane>,
     pub export_tab: State<Tab>,
     /// Whether Markdown shows the topic's card instead of a saved picture.
@@ -85,6 +87,7 @@ impl Editor {
             readout_mistake: State::new(None),
             upload: upload::needed(),
             address: State::new(upload::stored_address()),
+            poster: Poster::new(),
             pane: State::new(Pane::Edit),
             export_tab: State::new(Tab::Picture),
             uses_card: State::new(false),

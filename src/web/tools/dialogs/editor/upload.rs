@@ -62,6 +62,9 @@ impl Editor {
 
     /// What the author has to do with the code.
     pub fn advice(self) -> String {
+        if self.can_have_poster() {
+            return [self.destination().advice, self.poster_advice()].join(" ");
+        }
         if self.form() != Form::SingleFile {
             return self.destination().advice.into();
         }

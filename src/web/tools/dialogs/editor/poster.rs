@@ -1,0 +1,168 @@
+//! The figure's poster and heights. `assets/poster.js` takes both from the real figure, in a hidden iframe.
+
+use super::inputs::Heading;
+use super::state::{Editor, debounced, use_editor};
+use crate::export::destinations::Form;
+use crate::export::draft::Size;
+use crate::export::placeholder::{self, Placeholder};
+use crate::web::dom::owned::{Tasks, effect};
+use crate::web::dom::signal::State;
+use crate::web::dom::storage::Store;
+use crate::web::dom::{browser, hosting, site};
+use draw::theme::Theme;
+use js_sys::Array;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use link::frame::{self, Frame};
+use wasm_bindgen::JsValue;
+
+const FOLDER_KEY: &str = "moving-parts.poster-folder";
+
+#[derive(Clone, Copy)]
+pub struct Poster {
+    /// The latest measurement. It is a good estimate for a changed figure, too.
+    heights: State<Vec<(u32, u32)>>,
+    /// The `poster_name` of the figure that was measured last.
+    measured: State<String>,
+    /// The file that was saved last.
+    saved: State<String>,
+    /// The folder on the author's site, as it was typed.
+    folder: State<String>,
+}
+
+impl Poster {
+    pub fn new() -> Poster {
+        Poster {
+            heights: State::new(Vec::new()),
+            measured: State::new(String::new()),
+            saved: State::new(String::new()),
+            folder: State::new(Store::Tab.get(FOLDER_KEY).unwrap_or_default()),
+        }
+    }
+}
+
+impl Editor {
+    /// The single file's security policy allows no frames.
+    pub fn can_have_poster(self) -> bool {
+        matches!(self.form(), Form::Element | Form::Shortcode) && !site::is_single_file()
+    }
+
+    /// The figure at rest. A poster has both themes, whichever the figure has.
+    fn still_address(self) -> String {
+        self.address_with(&Frame { theme: Some(Theme::Light), autoplay: false, again: false, ..self.frame() })
+    }
+
+    /// The embedded page on this site.
+    pub fn address_with(self, frame: &Frame) -> String {
+        let page = browser::page_address();
+        [page.trim_end_matches(|letter| letter != '/'), "app.html", &frame::write(frame), &self.fragment()].concat()
+    }
+
+    /// Each version of a figure has a name of its own, so that its code never shows the poster of another run.
+    fn poster_name(self) -> String {
+        let Size { width, height } = self.draft.get().options.size;
+        format!("{}-{:08x}.svg", self.page.topic(), sim::digest(&(self.still_address(), width, height)) as u32)
+    }
+
+    /// A `PosterRequest` of `.ci/types/site.d.ts`.
+    fn poster_request(self) -> JsValue {
+        let Size { width, height } = self.draft.get().options.size;
+        browser::object(&[
+            ("address", self.still_address().into()),
+            ("title", self.title().into()),
+            ("widths", Array::from_iter(placeholder::widths(width).into_iter().map(JsValue::from)).into()),
+            ("height", height.unwrap_or(0).into()),
+        ])
+    }
+
+    pub fn placeholder(self) -> Placeholder {
+        let name = self.poster_name();
+        let is_saved = self.poster.saved.get() == name;
+        Placeholder {
+            poster: is_saved.then(|| placeholder::url_in(&self.poster.folder.get(), &name)),
+            heights: self.poster.heights.get(),
+        }
+    }
+
+    /// What the author has to do about the poster.
+    pub fn poster_advice(self) -> &'static str {
+        let saved = self.poster.saved.get();
+        if saved.is_empty() {
+            "With a poster, readers see the figure at once."
+        } else if saved == self.poster_name() {
+            "Upload the poster beside your page, or name its folder under “Code”."
+        } else {
+            "The figure has changed, so save its poster again."
+        }
+    }
+
+    pub fn is_measuring(self) -> bool {
+        self.can_have_poster() && self.poster.measured.get() != self.poster_name()
+    }
+
+    /// Measures the figure whenever it has changed.
+    pub fn follow_heights(self) {
+        let wanted = debounced(move || if self.can_have_poster() { self.poster_name() } else { String::new() });
+        effect(move || {
+            let name = wanted.get();
+            if name.is_empty() {
+                return;
+            }
+            let request = untrack(|| self.poster_request());
+            let widths = placeholder::widths(self.draft.get_untracked().options.size.width);
+            Tasks::new().spawn(async move {
+                let heights = hosting::ask("figureHeights", &request).await.map(|it| Array::from(&it).to_vec());
+                let heights = heights.into_iter().flatten().filter_map(|height| Some(height.as_f64()? as u32));
+                self.poster.heights.set(widths.into_iter().zip(heights).collect());
+                self.poster.measured.set(name);
+            });
+        });
+    }
+
+    pub fn save_poster(self) {
+        let name = self.poster_name();
+        let request = self.poster_request();
+        self.status.set("Drawing the poster…".into());
+        spawn_local(async move {
+            let status = match hosting::ask("figurePoster", &request).await.and_then(|svg| svg.as_string()) {
+                Some(svg) if browser::save(&name, "image/svg+xml", &svg) => {
+                    self.poster.saved.set(name.clone());
+                    format!("Saved {name}. Now copy the code.")
+                }
+                Some(_) => "The browser did not allow the download.".into(),
+                None => "The poster could not be drawn, because the figure did not load in a frame. The code works \
+                         without it."
+                    .into(),
+            };
+            self.status.set(status);
+        });
+    }
+}
+
+#[component]
+pub fn PosterFolderField() -> impl IntoView {
+    const TITLE: &str = "Folder of your poster";
+
+    let editor = use_editor();
+    let edit = move |event| {
+        let typed = event_target_value(&event);
+        Store::Tab.set(FOLDER_KEY, &typed);
+        editor.poster.folder.set(typed);
+    };
+    view! {
+        <section hidden=move || !editor.can_have_poster() || editor.placeholder().poster.is_none()>
+            <Heading title=TITLE remark="feeds need a full URL" />
+            <input
+                class="text"
+                id="poster-folder"
+                aria-label=TITLE
+                inputmode="url"
+                autocapitalize="off"
+                spellcheck="false"
+                placeholder="beside your page"
+                value=editor.poster.folder.get_untracked()
+                on:input=edit
+            />
+        </section>
+    }
+}

@@ -1,0 +1,95 @@
+//! What a reader of a post sees until its figure has loaded.
+
+use std::fs;
+
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+use super::embed::{Host, SCRIPT, html, state, wait_painted};
+use super::export::{KEEP, kept};
+use super::figure_editor;
+use crate::page::{Page, equal};
+
+crate::tests::tests![
+    a_poster_holds_the_figures_place,
+    a_missing_poster_leaves_the_caption_and_the_figure,
+    a_changed_figure_loses_its_poster,
+];
+
+const RING: &str = "#/hash-ring?servers=4&do=1s:add&t=6&figure.caption=Monday%20%26%20%3Cb%3E";
+const SHADOW: &str = "document.querySelector('moving-parts').shadowRoot";
+const IS_SHOWN: &str = "decode().then(() => true, () => false)";
+
+pub struct SavedPoster {
+    pub name: String,
+    pub svg: String,
+    /// The script and the element.
+    pub code: String,
+}
+
+/// Saves the poster of a ring in the editor of the site at this URL.
+pub fn save_poster(page: &Page, site: &str) -> Result<SavedPoster> {
+    page.goto(&format!("{site}{RING}"))?;
+    page.wait_for(".stage canvas[width]")?;
+    page.run(KEEP, &[])?;
+    figure_editor::open(page, "Code")?;
+    page.press(".editor-foot", "Save the poster")?;
+    let (name, _, bytes) = kept(page, 0)?;
+    page.wait_text(figure_editor::STATUS, &format!("Saved {name}"))?;
+    Ok(SavedPoster { name, svg: String::from_utf8(bytes)?, code: figure_editor::code(page)? })
+}
+
+/// Waits for the poster of a figure with `loading=click`, and starts the figure. The page must not move.
+pub fn assert_poster_gives_way(page: &Page) -> Result<()> {
+    page.wait_until(&format!("{SHADOW}?.querySelector('img')?.{IS_SHOWN}"))?;
+    let reserved = page.rect("moving-parts")?[3];
+    page.click("moving-parts")?;
+    wait_painted(page, "moving-parts")?;
+    let live = page.rect("moving-parts")?[3];
+    ensure!((reserved - live).abs() <= 2.0, "{reserved} px were reserved for a figure of {live} px");
+    equal("a poster is left", page.eval(&format!("!!{SHADOW}.querySelector('img')"))?, json!(false))
+}
+
+/// A post in a column of 720 px, whose figure waits for a click.
+pub fn post_with(code: &str) -> String {
+    let code = code.replace("<moving-parts ", "<moving-parts loading=click ");
+    html("<style>main { width: 720px }</style>", &format!("<main>{code}</main>"))
+}
+
+fn a_poster_holds_the_figures_place(page: &mut Page) -> Result<()> {
+    let SavedPoster { name, svg, code } = save_poster(page, &page.url())?;
+    ensure!(svg.contains("Monday &amp; &lt;b&gt;") && svg.contains("</text>"), "the poster lacks words");
+    let host = Host::new(page, &post_with(&code))?;
+    fs::write(host.folder.join(name), svg)?;
+    page.goto(&host.server.url())?;
+    assert_poster_gives_way(page)?;
+    let live = page.rect("moving-parts")?[3];
+
+    // A feed has only the element.
+    fs::write(host.folder.join("feed.html"), post_with(code.lines().last().unwrap_or_default()))?;
+    page.goto(&format!("{}feed.html", host.server.url()))?;
+    page.wait_until(&format!("document.querySelector('img').{IS_SHOWN}"))?;
+    let in_feed = page.rect("img")?[3];
+    ensure!((in_feed - live).abs() <= 2.0, "the image has {in_feed} px, and the figure {live} px");
+    Ok(())
+}
+
+fn a_missing_poster_leaves_the_caption_and_the_figure(page: &mut Page) -> Result<()> {
+    let figure = format!("<moving-parts params=\"{RING}\" poster=gone.svg heights=nonsense></moving-parts>");
+    let _host = Host::open(page, &post_with(&[SCRIPT, &figure].concat()))?;
+    page.wait_until(&format!("{SHADOW}?.querySelector('button').textContent.includes('Monday')"))?;
+    ensure!(page.rect("moving-parts")?[3] > 400.0, "no height is reserved");
+    equal("the moment", state(page, "moving-parts")?["time"].as_f64(), Some(6.0))?;
+    wait_painted(page, "moving-parts")
+}
+
+fn a_changed_figure_loses_its_poster(page: &mut Page) -> Result<()> {
+    let SavedPoster { name, code, .. } = save_poster(page, &page.url())?;
+    ensure!(code.contains(&format!(" poster=\"{name}\"")), "{code}");
+    page.press(".editor-tabs", "Edit")?;
+    page.type_into("[aria-label=Caption]", "!")?;
+    page.wait_text(".editor-advice", "save its poster again")?;
+    let code = figure_editor::code(page)?;
+    ensure!(!code.contains(&name) && code.contains(" heights=\""), "{code}");
+    page.assert_clean()
+}
