@@ -27,7 +27,9 @@ if (siteStyle && !isFigure) document.head.append(Object.assign(document.createEl
 
 /** @param {SavedFigure} figure */
 window.movingPartsLoading.figureFile = async (figure) => (await import("./save-figure.js")).figureFile(figure);
+/** @param {PosterRequest} figure */
 window.movingPartsLoading.figureHeights = async (figure) => (await import("./poster.js")).figureHeights(figure);
+/** @param {PosterRequest} figure */
 window.movingPartsLoading.figurePoster = async (figure) => (await import("./poster.js")).figurePoster(figure);
 
 // Without an argument, app.js fetches the .wasm file from its own folder. That works on any host and path.
