@@ -48,7 +48,7 @@ function copy(folder, only) {
   if (!wanted) copySite(SITE, folder);
   console.log(`The ${what} are in ${folder}. Paste these two lines into a page:
 
-<script src="${addressOf(resolve(folder))}embed.js" async></script>
+<script src="${addressOf(resolve(folder))}embed.js"></script>
 <moving-parts explainer="${wanted?.[0] ?? "hash-ring"}"></moving-parts>
 
 If your site is not at the root of its domain, put its path at the start of src.`);

@@ -74,7 +74,7 @@ fn HugoFile() -> impl IntoView {
     let code = move || {
         let page = editor.hosted_page();
         let folder = page.trim_end_matches(|letter| letter != '/');
-        format!("<script src=\"{folder}embed.js\" async></script>\n{HUGO_SHORTCODE_BODY}")
+        format!("<script src=\"{folder}embed.js\"></script>\n{HUGO_SHORTCODE_BODY}")
     };
     view! {
         <section hidden=move || editor.form() != Form::Shortcode>
