@@ -55,6 +55,7 @@ impl Page<'_> {
     }
 
     pub fn clear(&self, css: &str) -> Result<()> {
+        self.wait_for(css)?;
         let element = self.session.element(css)?;
         self.session.post(&format!("{element}/clear"), &json!({})).map(drop)
     }
