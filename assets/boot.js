@@ -22,7 +22,7 @@
   /** @param {number} lastHeight @param {number} frames For how long the page has had that height. */
   function reportPainting(lastHeight, frames) {
     var content = document.querySelector("main:not(.opening)") || document.querySelector(".note, .loading-problem, .crash");
-    var height = content ? content.clientHeight : 0;
+    var height = content && !document.documentElement.hasAttribute("data-incomplete") ? content.clientHeight : 0;
     if (frames < (document.querySelector("canvas[width]") ? FRAMES_WITH_PICTURE : FRAMES_WITHOUT)) {
       requestAnimationFrame(function () { reportPainting(height, height && height === lastHeight ? frames + 1 : 0); });
     } else {

@@ -9,6 +9,16 @@ let app;
 const compiled = new Map();
 /** @type {Map<WebAssembly.Module, Promise<WebAssembly.Instance>>} */
 const started = new Map();
+let awaitedModules = 0;
+
+/**
+ * Marks the page while the app waits for a module: `boot.js` then knows that a figure is not complete.
+ * @param {number} change
+ */
+const countAwaited = (change) => {
+  awaitedModules += change;
+  globalThis.document?.documentElement.toggleAttribute("data-incomplete", awaitedModules > 0);
+};
 
 /**
  * Downloads and compiles a file once. After a failure, the next attempt starts anew.
@@ -50,12 +60,14 @@ export const request = (name) => {
  */
 export const loaderOf = (name) => async (callback, data) => {
   let success = true;
+  countAwaited(1);
   try {
     await Promise.all((FILES[name] ?? []).map((file) => compile(file).then(start)));
   } catch (error) {
     console.error(error);
     success = false;
   }
+  countAwaited(-1);
   const table = /** @type {WebAssembly.Table} */ (app.__indirect_function_table);
   table.get(callback)(data, success);
 };

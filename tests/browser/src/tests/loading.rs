@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result};
 
-use super::embed::{Host, SCRIPT, html, state};
+use super::embed::{Host, SCRIPT, html, state, wait_painted};
 use crate::page::{Page, equal};
 
 crate::tests::tests![
@@ -15,6 +15,7 @@ crate::tests::tests![
     an_older_link_says_what_has_changed,
     a_heavy_link_shows_its_progress_and_can_be_left,
     a_figure_in_a_post_loads_only_what_it_shows on [Chromium],
+    a_figure_keeps_its_poster_until_its_last_module_has_come,
 ];
 
 const MESSAGE: &str = "#loading.loading-problem[role=alert]";
@@ -139,4 +140,16 @@ fn a_figure_in_a_post_loads_only_what_it_shows(page: &mut Page) -> Result<()> {
         page.frame(None)?;
     }
     equal("errors", page.errors()?, vec![])
+}
+
+fn a_figure_keeps_its_poster_until_its_last_module_has_come(page: &mut Page) -> Result<()> {
+    page.before_load(
+        "const real = fetch;
+        const late = () => new Promise((done) => setTimeout(done, 2000));
+        window.fetch = (...given) => String(given[0]).includes('/calculator-') ? late().then(() => real(...given)) : real(...given);",
+    );
+    let _host = Host::open(page, &html(SCRIPT, "<moving-parts id=a explainer=capacity></moving-parts>"))?;
+    wait_painted(page, "#a")?;
+    page.frame(Some("#a"))?;
+    equal("editors when the poster goes", page.count(".pad textarea")?, 1)
 }
